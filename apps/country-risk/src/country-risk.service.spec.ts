@@ -425,7 +425,7 @@ describe('country-risk', () => {
       await enter('regionAffected', 'TN-14', 'no'),
     ] as const;
     await confirm(`/api/country-events/${entered[2]}`);
-    for (const eventId of entered) await endEvent(eventId, 'The water has gone.');
+    for (const eventId of entered.slice(0, 2)) await endEvent(eventId, 'The water has gone.');
     const assessed = (days: number) =>
       baselineEvidence(TODAY).map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: dayBefore(days) } : record));
     const place = { destinationCountry: 'TN', destinationRegion: 'TN-11' };

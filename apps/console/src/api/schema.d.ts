@@ -3048,7 +3048,7 @@ export interface paths {
                         "application/json": components["schemas"]["RegionOverrideView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/override-stands`, `/problems/second-analyst` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/override-stands`, `/problems/lowering-outdated`, `/problems/second-analyst` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14386,7 +14386,7 @@ export interface components {
             obstacles: string[];
             /** @description One operator has vetted it, and it waits for the second */
             vettedOnce: boolean;
-            /** @description What one operator wants changed of a vetted partner: a second one agrees with `status: vetted` and nothing else */
+            /** @description What one operator wants changed of a partner that is or was vetted: a second one agrees with `status: vetted` and nothing else */
             proposed: components["schemas"]["ProposedChangeDto"] | null;
             /** @description Whether the word that waits for a second operator is yours; says nothing while none waits */
             firstWordIsYours: boolean;
@@ -14396,7 +14396,7 @@ export interface components {
              */
             standsUntil: string | null;
             places: components["schemas"]["PlaceViewDto"][];
-            /** @description Fields in which a machine would widen the trust: that much of them is neither taken nor proposed */
+            /** @description Fields in which a machine, or a change of status, would widen the trust: that much of them is neither taken nor proposed */
             notTaken?: string[];
         };
         ChannelView: {
@@ -16447,7 +16447,7 @@ export interface components {
             obstacles: string[];
             /** @description One operator has vetted it, and it waits for the second */
             vettedOnce: boolean;
-            /** @description What one operator wants changed of a vetted partner: a second one agrees with `status: vetted` and nothing else */
+            /** @description What one operator wants changed of a partner that is or was vetted: a second one agrees with `status: vetted` and nothing else */
             proposed: components["schemas"]["ProposedChangeDto"] | null;
             /** @description Whether the word that waits for a second operator is yours; says nothing while none waits */
             firstWordIsYours: boolean;

@@ -320,6 +320,9 @@ describe('flags of a profile', () => {
     expect(flags([over]).crisisSince).toBe('2026-02-01');
     const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-02-25' });
     expect(flags([over, spared]).crisisSince).toBeNull();
+    const doubt = entry({ flag: 'regionAffected', value: 'unknown', from: '2026-02-05' });
+    expect(flags([over, spared, doubt]).crisisSince).toBe('2026-02-01');
+    expect(flags([over, spared, { ...doubt, until: '2026-02-07' }, { ...doubt, from: '2026-02-20' }]).crisisSince).toBeNull();
     expect(flags([over, spared], '2026-03-01', 'GE-AJ').crisisSince).toBe('2026-02-01');
     expect(flags([over, { ...spared, from: '2026-01-20' }]).crisisSince).toBe('2026-02-01');
     expect(flags([over, { ...spared, from: '2026-02-02', until: '2026-02-08' }]).crisisSince).toBe('2026-02-01');

@@ -221,6 +221,16 @@ function isLastWordAgainst({ notes, warnings = [] }: Pick<DestinationReading, 'n
   return warnings.some(({ dated }) => !notes.some(({ outcome, validFrom }) => outcome === 'favourable' && validFrom > dated));
 }
 
+/** The routine note that answers a warning of the country does not say that a region is still safer than its figures. */
+function isWarnedSinceJudged(notes: readonly RegionNote[], region: string): boolean {
+  const judged = latest(
+    notes.filter((note) => note.region === region && note.record.outcome === 'favourable').map(({ record }) => record.validFrom),
+  );
+  return notes.some(
+    (note) => isAgainst(note) && note.record.validFrom >= (judged ?? '') && concerns({ region: note.region, isWorrying: true }, region),
+  );
+}
+
 /**
  * EV-01 falls with a later crisis that touches the region, and does not rise again when the crisis is over (domain reference 4.2). One that
  * was over before anybody said what it touched counts as having touched it: while it lasts, SG-11 waits for that answer.
@@ -230,11 +240,14 @@ function crisisSince(said: readonly FlagEntry[], rules: DestinationRules, today:
     said.filter((one) => one.flag === code && one.value === wanted && countsFrom(one, rules) <= today);
   const touched = begun('regionAffected', 'yes');
   const spared = begun('regionAffected', 'no');
+  const doubted = rules.reassuresNarrowly === true ? begun('regionAffected', 'unknown') : [];
   const within = (day: string, { until }: FlagEntry): boolean => until === null || day <= until;
   const crises = begun('crisisEvent', 'yes').filter((crisis) => {
     if (touched.some((one) => within(one.from, crisis) && within(crisis.from, one))) return true;
     const { until } = crisis;
-    return until !== null && until < today && !spared.some((one) => speaksOf(one, crisis, rules) && within(until, one));
+    if (until === null || until >= today) return false;
+    if (doubted.some((one) => one.from <= until && within(until, one))) return true;
+    return !spared.some((one) => speaksOf(one, crisis, rules) && within(until, one));
   });
   return latest(crises.map(({ from }) => from));
 }
@@ -275,7 +288,8 @@ function worseSince(
 export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, today: string, region: string | null): DestinationReading {
   const noted = notesFor(snapshot.notes, region, rules);
   const lowers = !readsWarnings(rules) || !isLastWordAgainst(noted);
-  const overrides = (snapshot.overrides ?? []).filter(({ effect }) => effect === 'raise' || lowers);
+  const hasFallen = (one: RegionOverride): boolean => rules.reassuresNarrowly === true && isWarnedSinceJudged(snapshot.notes, one.region);
+  const overrides = (snapshot.overrides ?? []).filter((one) => one.effect === 'raise' || (lowers && !hasFallen(one)));
   const ahead = overrides.map((one) => (one.effect === 'raise' ? { ...one, from: aheadOf(one.from, rules) } : one));
   const readOn = (day: string, at: string | null, by = ahead): ReadDimension[] => readRegion(snapshot.indicators, by, rules, day, at);
   // On its own day too: a version that was made under a rulebook which did not look ahead has not written the rise down.

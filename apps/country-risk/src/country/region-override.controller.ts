@@ -37,7 +37,7 @@ export class RegionOverrideController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: RegionOverrideView })
-  @ApiProblems('not-found', 'already-ended', 'override-stands', 'second-analyst')
+  @ApiProblems('not-found', 'already-ended', 'override-stands', 'lowering-outdated', 'second-analyst')
   confirm(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,

@@ -7,6 +7,8 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
+import { newestIndicators } from './profile.queries.js';
+import { isStepBelow, readRegion } from './region-override.js';
 import {
   askForEnd,
   confirmOverride,
@@ -24,6 +26,7 @@ import { requireSameAsker, SecondAnalystService } from './second-analyst.service
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
 const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
 
+type Lowering = Pick<StoredOverride, 'country' | 'region' | 'level' | 'from' | 'noteId'>;
 type FieldProblem = ConstructorParameters<typeof FieldProblems>[0][number];
 
 /** Judgements of analysts on a region, beside its own figures. */
@@ -66,6 +69,9 @@ export class RegionOverrideService {
     await this.second.require({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
       const override = await this.awaited(tx, country, overrideId);
+      const { isOneStep, hasNote } = await this.groundsOf(tx, override, dayOf(this.clock.now()));
+      if (!isOneStep || !hasNote)
+        throw new Problem('lowering-outdated', 409, 'The figures or notes bear it no longer: end it, and judge the region anew.');
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
         confirmOverride(tx, overrideId, caller.userId, this.clock.now()),
       );
@@ -145,9 +151,8 @@ export class RegionOverrideService {
     check('level', 'lowering', level !== 'low' && level !== 'extreme', 'may be lowered to high or moderate, never below');
     check('from', 'day', from >= today, 'must not lie in the past');
     check('until', 'lowering', until === undefined || until <= addDays(from, LOWERED.days), `must be within ${String(LOWERED.days)} days`);
-    // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
-    const since = addDays(from, -LOWERED.noteDays);
-    const hasNote = noteId !== undefined && (await hasFavourableNote(tx, noteId, country, region, since));
+    const { isOneStep, hasNote } = await this.groundsOf(tx, { country, region, level, from, noteId: noteId ?? null }, today);
+    check('level', 'lowering', isOneStep, 'must be one step below what the figures say of the region');
     check(
       'noteId',
       'evidence',
@@ -155,6 +160,21 @@ export class RegionOverrideService {
       `must name a confirmed, favourable region note (EV-06) on that region of the ${String(LOWERED.noteDays)} days before from, with none against it since`,
     );
     return problems;
+  }
+
+  /** What a lowering rests on, when it is entered and again when it is agreed to. */
+  private async groundsOf(
+    tx: Tx,
+    { country, region, level, from, noteId }: Lowering,
+    today: string,
+  ): Promise<{ isOneStep: boolean; hasNote: boolean }> {
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    const figures = readRegion(await newestIndicators(tx, [country]), [], destination, today, region);
+    return {
+      isOneStep: figures.some((read) => read.code === LOWERED.dimension && isStepBelow(level, read.level)),
+      // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
+      hasNote: noteId !== null && (await hasFavourableNote(tx, noteId, country, region, addDays(from, -LOWERED.noteDays))),
+    };
   }
 
   private async record(tx: Tx, caller: AccessContext, action: string, subject: string, detail: Record<string, unknown>): Promise<void> {

@@ -18,6 +18,7 @@ import { loadRulebook } from '../rulebook/load-rulebook.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
 import { readProfile } from './profile.js';
+import type { RegionNote } from './profile.js';
 import { ProfileService } from './profile.service.js';
 import { readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
@@ -106,22 +107,22 @@ describe('domain reference 6, region overrides', () => {
   });
 
   test.each<[string, number | null, readonly RegionOverride[], string | null, string, string]>([
-    ['lowered by one step', 1_500, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'high'],
+    ['not once it is worse than was judged', 1_500, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'extreme'],
     ['never below moderate', 150, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'moderate'],
     ['moderate stays', 30, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'moderate'],
     ['low stays low', 3, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'low'],
     ['no further than was agreed', 1_500, [override('lower', 'high')], 'MX-YUC', TODAY, 'high'],
-    ['twice is still one step', 1_500, [override('lower', 'moderate'), override('lower', 'moderate')], 'MX-YUC', TODAY, 'high'],
-    ['not elsewhere', 1_500, [override('lower', 'moderate')], 'MX-GUA', TODAY, 'extreme'],
-    ['not where the region is unknown', 1_500, [override('lower', 'moderate')], null, TODAY, 'extreme'],
-    ['not after its last day', 1_500, [override('lower', 'moderate')], 'MX-YUC', '2026-03-02', 'extreme'],
-    ['not before its first', 1_500, [override('lower', 'moderate', { from: '2026-02-02' })], 'MX-YUC', TODAY, 'extreme'],
+    ['twice is still one step', 1_500, [override('lower', 'high'), override('lower', 'moderate')], 'MX-YUC', TODAY, 'high'],
+    ['not elsewhere', 1_500, [override('lower', 'high')], 'MX-GUA', TODAY, 'extreme'],
+    ['not where the region is unknown', 1_500, [override('lower', 'high')], null, TODAY, 'extreme'],
+    ['not after its last day', 1_500, [override('lower', 'high')], 'MX-YUC', '2026-03-02', 'extreme'],
+    ['not before its first', 1_500, [override('lower', 'high', { from: '2026-02-02' })], 'MX-YUC', TODAY, 'extreme'],
     ['an unknown level is not lowered', null, [override('lower', 'moderate')], 'MX-YUC', TODAY, 'unknown'],
     ['raised at once', 3, [override('raise', 'high')], 'MX-YUC', TODAY, 'high'],
     ['raised where the region is unknown', 3, [override('raise', 'high')], null, TODAY, 'high'],
     ['raising never lowers', 1_500, [override('raise', 'moderate')], 'MX-YUC', TODAY, 'extreme'],
     ['raising an unknown level to less than extreme leaves it unknown', null, [override('raise', 'high')], 'MX-YUC', TODAY, 'unknown'],
-    ['raising stands against lowering', 1_500, [override('lower', 'moderate'), override('raise', 'extreme')], 'MX-YUC', TODAY, 'extreme'],
+    ['raising stands against lowering', 1_500, [override('lower', 'high'), override('raise', 'extreme')], 'MX-YUC', TODAY, 'extreme'],
   ])('%s', (_, deaths, overrides, region, today, expected) => {
     const values = deaths === null ? [] : [value('ucdp-deaths', deaths)];
     expect(d1(values, overrides, region, today)).toBe(expected);
@@ -153,6 +154,34 @@ describe('domain reference 6, region overrides', () => {
       }),
       { numRuns: 3_000 },
     );
+  });
+});
+
+describe('a lowering that fell', () => {
+  const older = { ...rules, reassuresNarrowly: false };
+  const note = (region: string | null, outcome: 'favourable' | 'adverse', validFrom: string): RegionNote => ({
+    region,
+    record: { kind: 'EV-06', outcome, basis: 'issued', issuerRole: 'analyst', validFrom, validUntil: null },
+  });
+  const read = (level: KnownLevel, notes: RegionNote[], by = rules) =>
+    readProfile(
+      { country: 'MX', version: 1, indicators: MEXICO, flags: [], notes, overrides: [override('lower', level)] },
+      by,
+      TODAY,
+      'MX-YUC',
+    ).dimensions['D1'];
+  const answered = [
+    note('MX-YUC', 'favourable', '2026-01-01'),
+    note(null, 'adverse', '2026-01-10'),
+    note(null, 'favourable', '2026-01-20'),
+  ];
+
+  test('with a warning of the country rises by a note on the region only', () => {
+    expect([read('high', answered), read('high', [...answered, note('MX-YUC', 'favourable', '2026-01-21')])]).toEqual(['extreme', 'high']);
+  });
+
+  test('is read by an older rulebook as it was then', () => {
+    expect([read('high', answered, older), read('moderate', [], older)]).toEqual(['high', 'high']);
   });
 });
 
@@ -242,6 +271,7 @@ describe('over HTTP', () => {
       [{ dimension: 'D2' }, '#/dimension'],
       [{ dimension: 'D11' }, '#/dimension'],
       [{ level: 'low' }, '#/level'],
+      [{ level: 'moderate' }, '#/level'],
       [{ from: '2026-01-01' }, '#/from'],
       [{ from: '2026-05-03' }, '#/noteId'],
       [{ until: '2026-05-03' }, '#/until'],
@@ -531,7 +561,9 @@ describe('over HTTP', () => {
     const { overrideId } = (await post('region-overrides', lower)).body;
     expect((await post(`region-overrides/${String(overrideId)}/confirmation`, {}, second)).status).toBe(200);
     expect(await levelOf('?region=MX-CAM')).toBe('high');
+    const waiting = `region-overrides/${String((await post('region-overrides', lower)).body.overrideId)}/confirmation`;
     const { body: warning } = await noteOn('MX-CAM', 'adverse', '2026-01-30');
+    expect((await post(waiting, {}, second)).body.type).toBe('/problems/lowering-outdated');
     expect([await levelOf('?region=MX-CAM'), (await post('region-overrides', lower)).status]).toEqual(['extreme', 422]);
     await retract(warning.noteId);
     await retract(warning.noteId, second);
@@ -562,6 +594,23 @@ describe('over HTTP', () => {
   ])('whoever enters an event is told that it is %s, as the profile reads it: %j', async (timing, said) => {
     expect((await enterEvent({ ...said, region: undefined })).body).toMatchObject({ timing, from: said.from });
     expect((await listed(`/api/countries/${said.country}`)).flagValues.crisisEvent).toBe(timing === 'current' ? 'yes' : 'unknown');
+  });
+
+  test('that a past crisis spared a place counts no more once it is withdrawn', async () => {
+    const said = { country: 'PY', region: undefined, from: '2026-01-02' };
+    await enterEvent({ ...said, until: '2026-01-10' });
+    const { eventId } = (await enterEvent({ ...said, flag: 'regionAffected', value: 'no' })).body;
+    const crisisAfter = async (act: string, body: object) => {
+      await request(app.getHttpServer())
+        .post(`/api/country-events/${String(eventId)}/${act}`)
+        .set(await as(second))
+        .send(body)
+        .expect(200);
+      const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['PY']));
+      return readProfile(profiles.get('PY')!, rules, TODAY, null).crisisSince;
+    };
+    expect(await crisisAfter('confirmation', {})).toBeNull();
+    expect(await crisisAfter('end', { reason: 'The report was wrong.' })).toBe('2026-01-02');
   });
 
   test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {

@@ -36,9 +36,16 @@ export function readRegion(
   return readDimensions(concerning, rules, today).map((read) => {
     const own = region === null ? read : ownFigure(read, region);
     const here = inForce.filter(({ dimension, region: of }) => dimension === read.code && mayConcern(of, region));
-    return { ...own, level: overridden(own.level, here, region) };
+    const holding = here.filter(
+      ({ effect, level }) => effect === 'raise' || rules.reassuresNarrowly !== true || isStepBelow(level, own.level),
+    );
+    return { ...own, level: overridden(own.level, holding, region) };
   });
 }
+
+/** A lowering is entered one step below the figures, and so tells which level was judged: of a worse one it says nothing. */
+export const isStepBelow = (level: KnownLevel, figures: DestinationLevel): boolean =>
+  MILDEST_FIRST[MILDEST_FIRST.indexOf(level) + 1] === figures;
 
 const mayConcern = (said: string, region: string | null): boolean => region === null || regionContains(said, region) !== 'no';
 

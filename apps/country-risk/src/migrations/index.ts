@@ -25,6 +25,7 @@ import { EventsOutlastFeeds1779200000100 } from './1779200000100-events-outlast-
 import { UnconfirmedOnce1779200000200 } from './1779200000200-unconfirmed-once.js';
 import { EndRequestsLapse1779400000000 } from './1779400000000-end-requests-lapse.js';
 import { IncidentMarks1780100000000 } from './1780100000000-incident-marks.js';
+import { LoweringsAgreedAnew1781600100100 } from './1781600100100-lowerings-agreed-anew.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -59,4 +60,5 @@ export const MIGRATIONS: MigrationClass[] = [
   IncidentMarks1780100000000,
   OwnersFunctions1780800000900,
   ownVoiceMigration('country-risk'),
+  LoweringsAgreedAnew1781600100100,
 ];

@@ -169,6 +169,8 @@ export interface DestinationRules {
   readonly notesSpeakNarrowly?: boolean;
   /** Absent in rulebooks that let "not affected" answer a crisis in a smaller place, and those that nobody looks for. */
   readonly sparesNarrowly?: boolean;
+  /** Absent in rulebooks that let a lowering outlast worse figures or an answered warning, and "not affected" a doubt of it. */
+  readonly reassuresNarrowly?: boolean;
   /** Absent in rulebooks that let an event, or what raises a region, wait for its first day. */
   readonly againstAheadDays?: number;
 }
