@@ -10,6 +10,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage, lapseMessage, received, renewalMessage, requestMessage, reviewMessage } from '../../test/running-intake.js';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { NoWayToTheErased1773000000401 } from '../migrations/1773000000401-no-way-to-the-erased.js';
+import { IssuerGoesWithTheFile1781600300000 } from '../migrations/1781600300000-issuer-goes-with-the-file.js';
 import { RiskReviewService } from '../risk-review/risk-review.service.js';
 import { SupportService } from '../support/support.service.js';
 import { ErasureService } from './erasure.service.js';
@@ -240,10 +241,22 @@ test('nor which partner issued her papers: it names the place', async () => {
     { revision: 2 },
   );
   await erased(file);
-  const { rows } = await intake.outside.query('SELECT issuer_partner_id AS "partnerId" FROM evidence WHERE return_id = $1', [
-    file.returnId,
-  ]);
-  expect(rows).toEqual([{ partnerId: null }]);
+  const { rows } = await intake.outside.query(
+    'SELECT issuer_partner_id AS "partnerId", issuer_mark AS mark FROM evidence WHERE return_id = $1',
+    [file.returnId],
+  );
+  expect(rows).toEqual([{ partnerId: null, mark: null }]);
+
+  // An upgrade reaches those who were erased before, and nobody else.
+  const open = await registered('60-plus');
+  await intake.act('olga.officer', open, 'evidence', { ...paper, issuer: { partnerId: randomUUID() } });
+  const [owner, migration] = [await intake.connectionOfOwner(), new IssuerGoesWithTheFile1781600300000()];
+  await migration.down(owner as never);
+  await intake.outside.query(`UPDATE evidence SET issuer_mark = 'left' WHERE return_id = $1`, [file.returnId]);
+  await migration.up(owner as never);
+  const marked = await intake.outside.query('SELECT return_id AS id FROM evidence WHERE issuer_mark IS NOT NULL');
+  expect(marked.rows).toEqual([{ id: open.returnId }]);
+  expect(await findingsOn(file)).toEqual([]);
 });
 
 test('where five went to one place in one month and look alike, their facts stay', async () => {

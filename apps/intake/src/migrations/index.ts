@@ -283,6 +283,7 @@ import { DeclinedFreely1781500400000 } from './1781500400000-declined-freely.js'
 import { ChildAfterUntying1781500410000 } from './1781500410000-child-after-untying.js';
 import { StopsAtRisk1781600200000 } from './1781600200000-stops-at-risk.js';
 import { FitForOneJourney1781600210000 } from './1781600210000-fit-for-one-journey.js';
+import { IssuerGoesWithTheFile1781600300000 } from './1781600300000-issuer-goes-with-the-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -569,6 +570,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ChildAfterUntying1781500410000,
   StopsAtRisk1781600200000,
   FitForOneJourney1781600210000,
+  IssuerGoesWithTheFile1781600300000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
