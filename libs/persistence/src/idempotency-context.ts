@@ -8,6 +8,10 @@ export interface AnswerSeal {
 /** Where a service provides its `AnswerSeal`; all its answers are sealed, so that none is forgotten. */
 export const ANSWER_SEAL = Symbol('ANSWER_SEAL');
 
+/** Keys the digest of a request, in a service whose requests hold secrets: a plain one confirms a guess. The key must never change. */
+export type DigestKeying = (digest: string) => string;
+export const DIGEST_KEYING = Symbol('DIGEST_KEYING');
+
 /** The Idempotency-Key of the request being handled. */
 export interface PendingIdempotency {
   readonly organisation: string;
@@ -15,6 +19,8 @@ export interface PendingIdempotency {
   readonly key: string;
   /** Over method, path and body: the same key with another request is an error of the client. */
   readonly digest: string;
+  /** The same without a key, only to know again what an earlier version remembered. */
+  readonly plainDigest: string;
   readonly seal: AnswerSeal | undefined;
   remembered: boolean;
 }

@@ -6,8 +6,8 @@ import { Problem } from '@safeguard/platform';
 import { catchError, from, Observable, switchMap, tap } from 'rxjs';
 import { DataSource } from 'typeorm';
 import type { AccessContext } from './access-context.js';
-import { ANSWER_SEAL, openedAnswer, withIdempotency } from './idempotency-context.js';
-import type { AnswerSeal, PendingIdempotency } from './idempotency-context.js';
+import { ANSWER_SEAL, DIGEST_KEYING, openedAnswer, withIdempotency } from './idempotency-context.js';
+import type { AnswerSeal, DigestKeying, PendingIdempotency } from './idempotency-context.js';
 import { Transactions } from './transactions.js';
 
 interface WriteRequest {
@@ -27,10 +27,11 @@ export class IdempotencyInterceptor implements NestInterceptor {
   constructor(
     @Inject(DataSource) private readonly dataSource: DataSource,
     @Optional() @Inject(ANSWER_SEAL) private readonly seal?: AnswerSeal,
+    @Optional() @Inject(DIGEST_KEYING) private readonly keyed?: DigestKeying,
   ) {}
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const pending = pendingOf(context.switchToHttp().getRequest<WriteRequest>(), this.seal);
+    const pending = pendingOf(context.switchToHttp().getRequest<WriteRequest>(), this.seal, this.keyed);
     const handled = new Observable<unknown>((subscriber) => withIdempotency(pending, () => next.handle().subscribe(subscriber)));
     return handled.pipe(
       tap(() => {
@@ -51,7 +52,7 @@ export class IdempotencyInterceptor implements NestInterceptor {
       ),
     );
     if (row === undefined) return undefined;
-    if (row.request_digest !== pending.digest) {
+    if (row.request_digest !== pending.digest && row.request_digest !== pending.plainDigest) {
       throw new Problem('idempotency-key-reused', 409, 'This Idempotency-Key was used for another request.');
     }
     return { answer: openedAnswer(pending, row.answer) };
@@ -69,18 +70,19 @@ function answerOr(stored: { answer: unknown } | undefined, error: unknown): Obse
   });
 }
 
-function pendingOf(request: WriteRequest, seal: AnswerSeal | undefined): PendingIdempotency {
+function pendingOf(request: WriteRequest, seal: AnswerSeal | undefined, keyed: DigestKeying | undefined): PendingIdempotency {
   const key = request.headers['idempotency-key'];
   if (typeof key !== 'string' || !/^[\x21-\x7e]{1,200}$/.test(key)) {
     throw new Problem('idempotency-key-required', 400, 'Writes need an Idempotency-Key header of 1 to 200 visible characters.');
   }
   const { caller } = request;
   if (caller === undefined) throw new Error('@Idempotent() needs an authenticated caller');
-  const digest = createHash('sha256')
+  const plainDigest = createHash('sha256')
     .update(`${request.method} ${request.originalUrl}\n`)
     .update(JSON.stringify([request.headers['if-match'] ?? null, request.body ?? null]))
     .digest('hex');
-  return { organisation: caller.organisation, userId: caller.userId, key, digest, seal, remembered: false };
+  const digest = keyed?.(plainDigest) ?? plainDigest;
+  return { organisation: caller.organisation, userId: caller.userId, key, digest, plainDigest, seal, remembered: false };
 }
 
 /** Marks a write handler: it needs an Idempotency-Key, answers a repetition with the first answer, and refuses another body. */

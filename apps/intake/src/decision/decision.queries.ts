@@ -1,4 +1,4 @@
-import type { Tx } from '@safeguard/persistence';
+import type { AnswerKey, Tx } from '@safeguard/persistence';
 import { SAID_NO } from '../act/said-no.js';
 import type { TurnAbout } from '../planned-return/whose-turn.js';
 import type { SigningStep } from './required-signatures.js';
@@ -86,13 +86,10 @@ export async function isOnOtherSide(tx: Tx, returnId: string, step: SigningStep,
 }
 
 /** What was answered for one return of a request of many, if an earlier try of the same request got that far. */
-export async function answeredItem<T>(
-  tx: Tx,
-  item: { readonly organisation: string; readonly userId: string; readonly key: string; readonly digest: string },
-): Promise<T | undefined> {
+export async function answeredItem<T>(tx: Tx, item: AnswerKey): Promise<T | undefined> {
   const rows = await tx.query<{ answer: T }[]>(
-    'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest = $4',
-    [item.organisation, item.userId, item.key, item.digest],
+    'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest IN ($4, $5)',
+    [item.organisation, item.userId, item.key, item.digest, item.plainDigest],
   );
   return rows[0]?.answer;
 }

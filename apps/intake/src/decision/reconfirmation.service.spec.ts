@@ -1,4 +1,4 @@
-import { randomInt, randomUUID } from 'node:crypto';
+import { createHash, randomInt, randomUUID } from 'node:crypto';
 import {
   ArrivalConfirmed,
   ArrivalMissed,
@@ -548,6 +548,15 @@ test('several at once: each is judged by itself, and a repetition answers the sa
   const resumed = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
   expect(resumed.body.returns[0]).toEqual(first.body.returns[0]);
   expect(await intake.stateOf(back)).toBe('suspended');
+  // No digest confirms a guess at the request; the plain ones of an earlier version still count, of the whole and of each.
+  const plain = createHash('sha256')
+    .update(`POST /api/returns/reconfirmations\n${JSON.stringify([null, { returns }])}`)
+    .digest('hex');
+  const asBefore = 'UPDATE idempotency_key SET request_digest = $2 WHERE starts_with(key, $1) AND request_digest <> $2';
+  expect((await intake.outside.query(asBefore, [key, plain])).rowCount).toBe(2);
+  expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key })).body).toEqual(resumed.body);
+  await intake.outside.query(`DELETE FROM idempotency_key WHERE key = $1`, [key]);
+  expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key })).body).toEqual(resumed.body);
   const twice = [returns[0], returns[0]];
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns: twice })).status).toBe(422);
 });

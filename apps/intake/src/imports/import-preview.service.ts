@@ -89,7 +89,7 @@ export class ImportPreviewService {
       await this.read(caller, jobId, upload, reading, hashed(upload.file, digest));
       const warnings = withPassedOver(reading.warnings, await this.passable(caller, jobId, source, reading));
       const options = { source, contentType, idempotencyKey, warnings };
-      return await this.jobs.endReading(caller, jobId, { fileDigest: digest.digest('hex'), options });
+      return await this.jobs.endReading(caller, jobId, { fileDigest: this.keyed(digest.digest('hex')), options });
     } catch (error) {
       await this.jobs.discard(caller, jobId);
       await this.vault.forget([jobId]);
@@ -103,8 +103,15 @@ export class ImportPreviewService {
     const rest = hashed(upload.file, digest);
     while ((await rest.next()).done !== true);
     if (earlier.status === 'reading') throw new Problem('service-unavailable', 503, 'This file is still being read. Try again later.');
-    if (earlier.fileDigest === digest.digest('hex') && earlier.options.source === upload.source) return earlier;
+    const plain = digest.digest('hex'); // as earlier versions kept it
+    const isSame = earlier.fileDigest === this.keyed(plain) || earlier.fileDigest === plain;
+    if (isSame && earlier.options.source === upload.source) return earlier;
     throw new Problem('idempotency-key-reused', 409, 'This Idempotency-Key was used for another file.');
+  }
+
+  /** The plain digest of a short file confirms a guessed name. */
+  private keyed(digest: string): string {
+    return this.vault.rowDigests('import-files')(digest);
   }
 
   private async read(caller: Caller, jobId: string, upload: Upload, reading: Reading, bytes: AsyncIterable<Uint8Array>): Promise<void> {

@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
@@ -434,6 +434,15 @@ test('the same key with the same file is the same job, with another file it is r
   expect((await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers)).body.jobId).toBe(first.body.jobId);
   const other = await upload('prs_FirstName\nOther', 'text/csv', {}, headers);
   expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
+});
+
+test('the digest of a file confirms no guessed name, and the plain one of an earlier version still finds its job', async () => {
+  const [headers, file] = [await as(), 'prs_FirstName\nGuessed'];
+  const { jobId } = (await upload(file, 'text/csv', {}, headers)).body;
+  const plain = createHash('sha256').update(file).digest('hex');
+  const asBefore = await intake.outside.query('UPDATE job SET file_digest = $2 WHERE job_id = $1 AND file_digest <> $2', [jobId, plain]);
+  expect(asBefore.rowCount).toBe(1);
+  expect((await upload(file, 'text/csv', {}, headers)).body.jobId).toBe(jobId);
 });
 
 /** An upload of which the header has arrived; `finish` sends a row and ends it. */
