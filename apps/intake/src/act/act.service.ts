@@ -6,6 +6,7 @@ import type { Act, Caller } from '@safeguard/identity';
 import { recordAudit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { isSpecial } from '../facts/special-facts.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { ActText } from './act-text.js';
@@ -157,8 +158,9 @@ function writtenIn({ reasons, details, text }: NewAct): ActText | undefined {
 }
 
 function loggedPayload(payload: Readonly<Record<string, unknown>>, vault: CaseVault | undefined): object {
+  const changed = (payload['changed'] as readonly string[] | undefined)?.filter((name) => !isSpecial(name));
   const [ending, staying] = [true, false].map((ends) =>
-    Object.entries(payload).filter(([name, value]) => value !== undefined && ENDING.includes(name) === ends),
+    Object.entries<unknown>({ ...payload, changed }).filter(([name, value]) => value !== undefined && ENDING.includes(name) === ends),
   ) as [[string, unknown][], [string, unknown][]];
   const committed = vault === undefined ? [] : ending.map(([name, value]) => [name, vault.commitment(name, value)] as const);
   return {

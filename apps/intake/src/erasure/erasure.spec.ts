@@ -946,3 +946,21 @@ test('a document that a monitor called for is waited for no longer once the pers
   await eraseDue();
   expect(await waiting()).not.toContain(file.caseRef);
 });
+
+test('the audit log names no special fact that changed, and after the closing no key confirms a guess at a disclosure', async () => {
+  const file = await registered({ lgbti: 'not-disclosed' });
+  const facts = { lgbti: 'yes' };
+  expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
+  const { rows } = await intake.outside.query(`SELECT detail FROM audit_entry WHERE subject = $1 AND detail ? 'changes'`, [file.caseRef]);
+  const guess = async (): Promise<string> => {
+    const vault = await intake.app.get(IdentityVault).openCase(file.returnId);
+    const [exposedGroup, disclosures] = [vault.commitment('exposedGroup', 'yes'), vault.commitment('disclosures', facts)];
+    return vault.commitment('special', { exposedGroup, disclosures });
+  };
+  const before = await guess();
+  await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: REASONS }, { revision: 2 });
+  await eraseDue();
+  expect(await guess()).not.toBe(before);
+  expect(JSON.stringify(rows)).not.toMatch(/exposedGroup|disclosures/);
+  expect(rows[0].detail.changes).toEqual({ special: [expect.any(String), before] });
+});

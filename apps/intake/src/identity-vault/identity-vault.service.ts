@@ -20,6 +20,8 @@ import { queryCompounds, searchCompounds } from './search-words.js';
 import type { SearchToken } from './search-words.js';
 
 const JOB_KEY_BYTES = 32;
+/** All disclosures together fit into one. */
+const PADDED_BYTES = 64;
 
 const unreadable = (detail: string): Problem => new Problem('identity-unreadable', 503, detail);
 
@@ -45,7 +47,9 @@ export class CaseVault implements CaseSeal {
   }
 
   seal(place: Place, value: unknown): Buffer {
-    return sealBytes(this.keyOf(place), place, Buffer.from(JSON.stringify(value)));
+    const json = Buffer.from(JSON.stringify(value));
+    // The database tells by the length of an act whether reasons were given.
+    return sealBytes(this.keyOf(place), place, place.startsWith('act:') ? json : padded(json));
   }
 
   open(place: `person:${string}`, sealed: Buffer): Identity;
@@ -79,9 +83,16 @@ export class CaseVault implements CaseSeal {
   }
 
   private keyOfCase(place: string): Buffer | undefined {
-    if (place.startsWith('disclosure:')) return this.keys?.disclosures;
+    if (place === 'disclosures' || place.startsWith('disclosure:')) return this.keys?.disclosures;
     return place.startsWith('report:') ? (this.keys?.reports ?? this.keys?.file) : this.keys?.file;
   }
+}
+
+/** The length of a value from a small set says which it is. With spaces, which JSON passes over: every version opens it. */
+function padded(json: Buffer): Buffer {
+  const whole = Buffer.alloc(Math.ceil(json.length / PADDED_BYTES) * PADDED_BYTES, ' ');
+  json.copy(whole);
+  return whole;
 }
 
 /** Names in one order: what is stored comes back in another one than it went. */

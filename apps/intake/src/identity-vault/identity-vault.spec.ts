@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { FACTS_KEPT_IN_INTAKE } from '@safeguard/contracts';
 import { Problem } from '@safeguard/platform';
 import { CannotOpen, openBytes, sealBytes } from './case-cipher.js';
 import { newCaseKeys, newOwnKey, readCaseKeys, renewed } from './case-keys.js';
@@ -14,6 +15,26 @@ test('what is sealed holds nothing readable, looks different each time, and open
   expect(sealed.toString('latin1')).not.toMatch(/Example|Zo/);
   expect(one.seal('person:p1', identity).equals(sealed)).toBe(false);
   expect(one.open('person:p1', sealed)).toEqual(identity);
+});
+
+test('the length of what is sealed says neither what was disclosed nor which of a few names it is', () => {
+  const one = vault();
+  const all = Object.fromEntries(FACTS_KEPT_IN_INTAKE.map((name) => [name, 'not-disclosed']));
+  const sealed = [
+    ...[{}, { lgbti: 'yes' }, { minorityAtRisk: 'yes' }, all].map((facts) => one.seal('disclosure:r:1', facts)),
+    ...['IOM', 'Ла Страда'].map((organisation) => one.seal('issuer:e1', { organisation })),
+  ];
+  expect(new Set(sealed.map(({ length }) => length)).size).toBe(1);
+});
+
+test('what was sealed without padding opens', () => {
+  const keys = readCaseKeys(newCaseKeys());
+  const sealed = sealBytes(keys.disclosures, 'disclosure:r:1', Buffer.from('{"lgbti":"yes"}'));
+  expect(new CaseVault(keys).open('disclosure:r:1', sealed)).toEqual({ lgbti: 'yes' });
+});
+
+test('the words of an act keep their length: the database tells by it whether reasons were given', () => {
+  expect(vault().seal('act:a1', { reasons: 'No' }).length).toBeLessThan(vault().seal('act:a1', { reasons: 'Yes' }).length);
 });
 
 test('sealed bytes moved to another person or case do not open', () => {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { RevisionContent } from '../facts/additive-revision.js';
+import { isSpecial } from '../facts/special-facts.js';
 import { changedNames } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 
@@ -12,8 +13,8 @@ const valuesOf = (content: RevisionContent): Values => {
 };
 
 /**
- * What a revision changes, for the audit log: names, and commitments in place of values. What the person disclosed counts as one, so that
- * not even the name tells; an identity is named by its person.
+ * What a revision changes, for the audit log: names, and commitments in place of values. Special facts and what the person disclosed count
+ * as one, by a commitment to their commitments, so that not even a name tells; an identity is named by its person.
  */
 export function changedValues(file: CaseFile, next: NextRevision, commit: (name: string, value: unknown) => string): Changes {
   const { before, after } = next;
@@ -27,5 +28,9 @@ export function changedValues(file: CaseFile, next: NextRevision, commit: (name:
   for (const { personRef, input } of next.identified)
     changed.push([`identity:${personRef}`, file.identities.get(personRef), input.identity]);
   const committed = (name: string, value: unknown): string | null => (value === undefined || value === null ? null : commit(name, value));
-  return Object.fromEntries(changed.map(([name, from, to]) => [name, [committed(name, from), committed(name, to)]]));
+  const special = changed.filter(([name]) => isSpecial(name));
+  const named = changed.filter(([name]) => !isSpecial(name));
+  const together = (side: 1 | 2): Values => Object.fromEntries(special.map((each) => [each[0], committed(each[0], each[side])]));
+  if (special.length > 0) named.push(['special', together(1), together(2)]);
+  return Object.fromEntries(named.map(([name, from, to]) => [name, [committed(name, from), committed(name, to)]]));
 }
