@@ -1903,10 +1903,11 @@ describe('a paper that is sent again', () => {
     expect((await read()).evidence).toHaveLength(evidence.length);
   });
 
-  test('alone is refused, until the entry that was made under a mistyped country is retracted', async () => {
+  test('alone is refused once it counts no more, until the entry that was made under a mistyped country is retracted', async () => {
     const { send, plans } = await filed();
-    await send({ facts: GHANA });
     const again = () => send({ evidence: [plan()] }, '/evidence');
+    expect(await again()).toMatchObject({ changed: false, evidenceIds: [(await plans())[0]!.evidenceId] });
+    await send({ facts: GHANA });
     expect((await again()).errors).toMatchObject([{ pointer: '#/evidence', rule: 'on-file' }]);
     await send({ reasons: 'It was filed under the wrong country.' }, `/evidence/${(await plans())[0]!.evidenceId}/retraction`);
     await again();

@@ -1,4 +1,5 @@
 import type { Facts } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 
 /** The facts of the last revision in which she agreed that the authorities of the destination are told (F-CO-09). */
@@ -17,11 +18,11 @@ interface SealedSource {
   readonly document: string | null;
 }
 
-/** Issuer and reference of these records, the newest first. Not of those that somebody other than `userId` wrote in their own account. */
-export function sealedSources(tx: Tx, returnId: string, evidenceIds: readonly string[], userId: string): Promise<SealedSource[]> {
+/** Issuer and reference of these records, the newest first. Only of those that the caller could retract to file them anew. */
+export function sealedSources(tx: Tx, returnId: string, evidenceIds: readonly string[], by: Caller): Promise<SealedSource[]> {
   return tx.query(
-    `SELECT evidence_id AS "evidenceId", issuer, document FROM evidence
-      WHERE return_id = $1 AND evidence_id = ANY ($2) AND coalesce(issuer_user, $3) = $3 ORDER BY revision DESC`,
-    [returnId, evidenceIds, userId],
+    `SELECT e.evidence_id AS "evidenceId", e.issuer, e.document FROM evidence e JOIN act a USING (act_id)
+      WHERE e.return_id = $1 AND e.evidence_id = ANY ($2) AND a.organisation = $3 AND coalesce(e.issuer_user, $4) = $4 ORDER BY e.revision DESC`,
+    [returnId, evidenceIds, by.organisation, by.userId],
   );
 }

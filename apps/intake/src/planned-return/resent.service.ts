@@ -1,13 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FieldProblem } from '@safeguard/contracts';
+import type { EvidenceRecord, FieldProblem } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { hasLapsed, nextFacts } from './asked-anew.js';
-import type { KeptEvidence } from './evidence-on-file.js';
+import { evidenceOnFile } from './evidence-on-file.js';
 import { referredEvidence } from './new-registration.js';
 import { personOnFile } from './next-revision.js';
+import type { CaseFile } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 import { factsWhenAgreed, sealedSources } from './resent.queries.js';
 import type { Change } from './warning.service.js';
@@ -20,7 +21,8 @@ const LAPSED_YES: FieldProblem = {
 const ON_FILE: FieldProblem = {
   pointer: '/evidence',
   rule: 'on-file',
-  detail: 'is on file already: where it counts no more, add a newer one, or retract it first if it was made for the present plan',
+  detail:
+    'is on file already, and does not count for the return as it is now: add a newer one, or retract it first if it was made for the present plan',
 };
 
 /** A request without what it merely repeats. */
@@ -36,19 +38,27 @@ export interface News {
  * A case system sends all that it has, beside bad news too, so nothing is refused here. Taken as new, an old paper would count for another
  * country, other days or a further person, and a yes to telling one State for the next (SG-42).
  */
-export async function newsIn(tx: Tx, change: Change, userId: string, vault: CaseVault | undefined): Promise<News> {
+export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: CaseVault | undefined): Promise<News> {
   const { returnId, file, patch } = change;
   const { shareWithOriginAuthorities, ...others } = patch.facts;
   const then = shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
   const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
-  const originals = await originalsOf(tx, change, userId, vault);
+  const originals = await originalsOf(tx, change, caller, vault);
   const evidence = patch.evidence.filter((_, index) => originals[index] === undefined);
-  const isFilingAgain = evidence.length < patch.evidence.length && Object.keys(patch.facts).length === 0;
+  const isFiledInVain = Object.keys(patch.facts).length === 0 && !stillCount(file, originals);
   return {
     patch: { ...patch, facts: isLapsed ? others : patch.facts, evidence },
     originals,
-    problems: [...(isLapsed ? [LAPSED_YES] : []), ...(isFilingAgain ? [ON_FILE] : [])],
+    problems: [...(isLapsed ? [LAPSED_YES] : []), ...(isFiledInVain ? [ON_FILE] : [])],
   };
+}
+
+/** Whether each counts as it reads: one that names nobody, for everybody. */
+function stillCount(file: CaseFile, evidenceIds: News['originals']): boolean {
+  const originals = file.evidence.filter(({ evidenceId }) => evidenceIds.includes(evidenceId));
+  if (originals.length === 0) return true;
+  const counting = new Set(evidenceOnFile(file).map(sayingOf));
+  return originals.every((record) => counting.has(sayingOf(record)));
 }
 
 /** An id for each record of the request in its order, then those of records that the change brought along. */
@@ -58,28 +68,19 @@ export function withOriginals({ originals }: News, addedIds: readonly string[]):
 }
 
 /** Without the end of a travel plan, which follows the window unless it is given. */
-function sayingOf({
-  kind,
-  outcome,
-  basis,
-  issuerRole,
-  validFrom,
-  validUntil,
-  safeguards = [],
-  persons = [],
-}: EvidenceInput | KeptEvidence) {
+function sayingOf({ kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards = [], persons = [] }: EvidenceRecord) {
   const end = kind === 'EV-22' ? null : validUntil;
   return JSON.stringify([kind, outcome, basis, issuerRole, validFrom, end, safeguards.toSorted(), persons.toSorted()]);
 }
 
 /** A finding is heard every time, and a paper of today may be a second one, made after a change of this morning. */
-async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, userId: string, vault: CaseVault | undefined) {
+async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, caller: Caller, vault: CaseVault | undefined) {
   const known = (patch.persons ?? []).map((input) => ({ input, personRef: personOnFile(file.persons, input)?.personRef ?? '' }));
   const sent = referredEvidence(patch.evidence, known).evidence;
   const sayings = new Set(sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && validFrom < today).map(sayingOf));
   const alike = new Map(file.evidence.filter((kept) => sayings.has(sayingOf(kept))).map((kept) => [kept.evidenceId, sayingOf(kept)]));
   if (alike.size === 0) return [];
-  const onFile = (await sealedSources(tx, returnId, [...alike.keys()], userId)).map(({ evidenceId, issuer, document }) => ({
+  const onFile = (await sealedSources(tx, returnId, [...alike.keys()], caller)).map(({ evidenceId, issuer, document }) => ({
     evidenceId,
     paper: [
       alike.get(evidenceId),

@@ -108,7 +108,7 @@ export class RevisionService {
     const isConsent = revising.right === 'return.consent';
     const wished = endsTracing ? { ...stated, wantsTracing: false } : stated;
     const sent = { returnId: standing.returnId, file: opened.file, patch: wished, retracts, today };
-    const news = isConsent ? { patch: wished, originals: [], problems: [] } : await newsIn(tx, sent, caller.userId, opened.vault);
+    const news = isConsent ? { patch: wished, originals: [], problems: [] } : await newsIn(tx, sent, caller, opened.vault);
     const asked = { ...sent, patch: news.patch };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     const outsider = isOfAuthority ? null : caller.userId;
