@@ -119,7 +119,7 @@ export class ActService {
       happenedAt,
       recordedAt,
       sealed,
-      textMark: (act.reasons?.length ?? 0) < SHORTEST_MARKED ? null : this.vault.rowDigests('texts')(act.reasons ?? ''),
+      textMark: (act.reasons?.length ?? 0) < SHORTEST_MARKED ? null : this.vault.keyedDigests('texts')(act.reasons ?? ''),
       payload,
       retracts: act.retracts ?? null,
     });

@@ -105,6 +105,6 @@ export class DocumentSampleService {
 
   /** In the key store alone until the month is drawn. */
   private secretOf(month: string): string {
-    return this.vault.rowDigests('document-samples')(month);
+    return this.vault.keyedDigests('document-samples')(month);
   }
 }

@@ -947,7 +947,7 @@ test('a document that a monitor called for is waited for no longer once the pers
   expect(await waiting()).not.toContain(file.caseRef);
 });
 
-test('the audit log names no special fact that changed, and after the closing no key confirms a guess at a disclosure', async () => {
+test('no special fact is named among the logged changes, and after the closing no key confirms a guess at a disclosure', async () => {
   const file = await registered({ lgbti: 'not-disclosed' });
   const facts = { lgbti: 'yes' };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);

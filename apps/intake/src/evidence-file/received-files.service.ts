@@ -120,7 +120,7 @@ export class ReceivedFiles {
         await this.refuse(context, subject, fileId);
         throw refusedFile('file-infected', 'must be free of what the virus scanner knows');
       }
-      const mark = this.vault.rowDigests('evidence-files')(digest);
+      const mark = this.vault.keyedDigests('evidence-files')(digest);
       return { fileId, key, kind, bytes, mark, state: scan === undefined ? 'not-scanned' : 'clean' };
     } finally {
       scan?.abandon();

@@ -30,6 +30,6 @@ export class SignedLinks {
   }
 
   private signatureOf({ requestId, linkNumber }: LinkedRequest): string {
-    return this.vault.rowDigests('evidence-links')(`${requestId}.${String(linkNumber)}`);
+    return this.vault.keyedDigests('evidence-links')(`${requestId}.${String(linkNumber)}`);
   }
 }

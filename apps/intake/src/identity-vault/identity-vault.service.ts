@@ -69,7 +69,8 @@ export class CaseVault implements CaseSeal {
 
   /**
    * Stands for a value in the audit log: whoever may open the case can show what it was, nobody else can guess it, and once the key is
-   * destroyed nobody at all. The same value of another name or case has another one. An `identity:` goes with its person.
+   * destroyed nobody at all. The same value of another name or case has another one. An `identity:` goes with its person, and
+   * `disclosures` at the closing.
    */
   commitment(name: string, value: unknown): string {
     return keyedDigest(derivedKey(this.keyOf(name), 'commitments'), `${name}:${JSON.stringify(ordered(value))}`).slice(0, 32);
@@ -337,9 +338,9 @@ export class IdentityVault implements OnModuleInit {
     return queryCompounds(text).map((compound) => searchToken(key, compound));
   }
 
-  /** Digests of rows of files: they say that a row came before without saying what was in it. */
-  rowDigests(organisation: string): (canonical: string) => string {
-    const key = this.keyFor(`rows:${organisation}`);
+  /** They say that something came before without saying what it was. `scope`: an organisation for the rows of its files, or a purpose. */
+  keyedDigests(scope: string): (canonical: string) => string {
+    const key = this.keyFor(`rows:${scope}`);
     return (canonical) => keyedDigest(key, canonical);
   }
 }

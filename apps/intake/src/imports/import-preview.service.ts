@@ -111,7 +111,7 @@ export class ImportPreviewService {
 
   /** The plain digest of a short file confirms a guessed name. */
   private keyed(digest: string): string {
-    return this.vault.rowDigests('import-files')(digest);
+    return this.vault.keyedDigests('import-files')(digest);
   }
 
   private async read(caller: Caller, jobId: string, upload: Upload, reading: Reading, bytes: AsyncIterable<Uint8Array>): Promise<void> {
@@ -137,7 +137,7 @@ export class ImportPreviewService {
 
   /** Writes what was read since the last call: one transaction, so that a broken upload leaves whole batches only, and those go too. */
   private writer(caller: Caller, jobId: string, jobKey: Buffer, source: string, reading: Reading): () => Promise<void> {
-    const digestOf = this.vault.rowDigests(caller.organisation);
+    const digestOf = this.vault.keyedDigests(caller.organisation);
     return async () => {
       const rows = reading.batch.splice(0);
       if (rows.length === 0) return;

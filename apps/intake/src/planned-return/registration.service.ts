@@ -146,7 +146,7 @@ export class RegistrationService {
       seal: sealed?.vault,
       newKey: draft === undefined && sealed !== undefined,
       searchTokens: ({ input: { identity } }) => (identity === undefined ? [] : this.vault.searchTokens(identity)),
-      markIssuer: (issuer) => this.vault.rowDigests('issuers')(issuer),
+      markIssuer: (issuer) => this.vault.keyedDigests('issuers')(issuer),
     });
     const record = { caseRef, revision: 1, recordedAt: at, authority: caller.organisation, prepared, excludedPlaces };
     return {

@@ -238,7 +238,7 @@ export class RevisionRecordService {
     const { before, after, prepared } = next;
     const { vault } = opened;
     const losesPaper = next.overcounted || (revising.retracts ?? []).length > 0;
-    const by = { userId: caller.userId, seal: vault, markOf: (issuer: string) => this.vault.rowDigests('issuers')(issuer) };
+    const by = { userId: caller.userId, seal: vault, markOf: (issuer: string) => this.vault.keyedDigests('issuers')(issuer) };
     return {
       revisions: [
         revisionRow(of, {
