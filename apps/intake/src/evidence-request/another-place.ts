@@ -1,22 +1,28 @@
-import type { CaseStanding } from '../planned-return/case-standing.js';
-import { isForPlace } from '../planned-return/made-for-place.js';
+import type { Facts } from '@safeguard/contracts';
+import { isForEscort, isForPlace, madeForNow } from '../planned-return/made-for-place.js';
 import type { SealedRequest } from './request-status.js';
 
 /** Left to users by ISO 3166: no country has it. */
 const NOWHERE = 'ZZ';
 
-/** Nothing tells the issuer that the return leads elsewhere by now: what speaks for it is asked anew. A danger is heard. */
+/** Nothing tells the issuer that destination, way or escort have changed: what speaks for the return is asked anew. A danger is heard. */
 export function isForAnotherPlace(
   records: readonly { readonly kind: string; readonly outcome: string }[],
-  { madeFor }: SealedRequest,
-  { current }: CaseStanding,
+  { madeFor: asked }: SealedRequest,
+  facts: Facts,
 ): boolean {
-  // While the return leads nowhere, a paper would count for whatever place it gets next.
-  const leadsTo = {
-    destinationCountry: current?.destinationCountry ?? NOWHERE,
-    destinationRegion: current?.destinationRegion ?? `${NOWHERE}-0`,
+  if (asked === undefined) return false;
+  const { country, region, transit, escort } = madeForNow(facts);
+  // Older requests do not say the way.
+  const madeFor = { ...asked, transit: asked.transit ?? transit };
+  // While place or escort are unknown, a paper would count for whatever is said next.
+  const planned = {
+    ...facts,
+    destinationCountry: country ?? NOWHERE,
+    destinationRegion: region ?? `${NOWHERE}-0`,
+    escortType: escort ?? 'none',
     // It may be said after the answer too, and would rest on this asylum record.
     responsibleStateTransfer: 'yes',
   } as const;
-  return madeFor !== undefined && !records.every((record) => isForPlace({ ...record, madeFor }, leadsTo));
+  return !records.map((record) => ({ ...record, madeFor })).every((paper) => isForPlace(paper, planned) && isForEscort(paper, planned));
 }

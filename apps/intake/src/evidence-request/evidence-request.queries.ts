@@ -1,3 +1,4 @@
+import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { consentFacts } from '../person/consent-facts.js';
 import { sameCountry } from '../person/same-country.js';
@@ -54,6 +55,14 @@ export async function countPersons(tx: Tx, returnId: string, personRefs: readonl
     [returnId, personRefs],
   );
   return rows[0]?.count ?? 0;
+}
+
+export async function currentFacts(tx: Tx, returnId: string): Promise<Facts> {
+  const rows = await tx.query<{ facts: Facts }[]>(
+    'SELECT v.facts FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1',
+    [returnId],
+  );
+  return rows[0]?.facts ?? {};
 }
 
 /** Of review `r` and revision `v`: she left cleared, and since then nothing has happened to SG-20 but that its papers ended. */

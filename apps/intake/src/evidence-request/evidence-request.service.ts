@@ -11,9 +11,18 @@ import type { Performed } from '../act/case-act.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { base64 } from '../identity-vault/case-seal.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { madeForNow } from '../planned-return/made-for-place.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
-import { countPersons, endRequest, findRequest, insertRequest, obstacleToAsking, renewLink } from './evidence-request.queries.js';
+import {
+  countPersons,
+  currentFacts,
+  endRequest,
+  findRequest,
+  insertRequest,
+  obstacleToAsking,
+  renewLink,
+} from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
 import { isHandedOver, linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
@@ -58,8 +67,7 @@ export class EvidenceRequestService {
       const vault = await this.vaults.withPersons(tx, returnId, refs);
       const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
       const onFile = await this.cases.travellers(tx, standing);
-      const { destinationCountry: country = null, destinationRegion: region = null } = standing.current ?? {};
-      const madeFor = { country, region, transit: null };
+      const madeFor = madeForNow(await currentFacts(tx, returnId));
       const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, email, partnerId });
       const linkExpiresAt = linkEnd(dueOn, now);
       const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };
@@ -72,13 +80,13 @@ export class EvidenceRequestService {
 
   /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
-    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, standing) => {
+    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now) => {
       if (isHandedOver(request)) throw new Problem('request-outdated', 409, 'This was asked by an authority that had the case before.');
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
       const asked = vault?.open(`request:${requestId}`, request.sealed);
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
-      if (asked !== undefined && isForAnotherPlace(hoped, asked, standing))
-        throw new Problem('request-outdated', 409, 'This was asked for another place than the return leads to now.');
+      if (asked !== undefined && isForAnotherPlace(hoped, asked, await currentFacts(tx, request.returnId)))
+        throw new Problem('request-outdated', 409, 'This was asked for another destination, way or escort than is planned now.');
       await refuseTellingOrigin(tx, request, asked?.persons ?? []);
       const expiresAt = linkEnd(request.dueOn, now);
       const letterId = newId();
@@ -117,7 +125,6 @@ export class EvidenceRequestService {
       tx: Tx,
       request: EvidenceRequest,
       now: Date,
-      standing: CaseStanding,
     ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
   ): Promise<T> {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
@@ -126,7 +133,7 @@ export class EvidenceRequestService {
       if (request.answeredAt !== null || request.endedAt !== null) {
         throw new Problem('request-over', 409, 'This request was answered or ended.', { status: statusOf(request, now) });
       }
-      const { kind, result } = await work(tx, request, now, standing);
+      const { kind, result } = await work(tx, request, now);
       await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
       return { result };
     });

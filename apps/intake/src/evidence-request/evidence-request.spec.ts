@@ -24,6 +24,7 @@ import { addReview } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { safeguards } from '../../test/standing.js';
+import { isForAnotherPlace } from './another-place.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
 
@@ -507,6 +508,35 @@ test('nor while the return leads nowhere: the paper would count for whatever pla
   const facts = { destinationCountry: null, destinationRegion: null };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
   expect((await fill(link, signed(of))).status).toBe(410);
+});
+
+test('a link brings no paper for an escort that is gone, or for a way that its issuer did not know', async () => {
+  const of = await registered('1983-04-05');
+  const says = async (facts: object) => {
+    const { revision } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
+    expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision })).status).toBe(200);
+  };
+  const answered = async ({ link }: { link: string }) => (await fill(link, signed(of))).status;
+  const planned = { escortType: 'medical', nationalities: ['AL', 'RS'], transitCountries: ['ME'] };
+  await says(planned);
+  const opinion = await ask(of, { kinds: ['EV-35'], issuerRole: 'specialist' });
+  const assessment = await ask(of, { kinds: ['EV-01'], issuerRole: 'assessor' });
+  for (const change of [{ escortType: 'none' }, { escortType: null }, { transitCountries: ['RS'] }]) {
+    await says({ ...planned, ...change });
+    expect(await answered(opinion)).toBe(410);
+  }
+  expect(await answered(assessment)).toBe(410);
+  await says({ escortType: 'none', transitCountries: ['MK'] });
+  expect(await answered(assessment)).toBe(200);
+  await says(planned);
+  expect(await answered(opinion)).toBe(200);
+});
+
+test('a link from before way and escort were sealed is held to its destination alone', () => {
+  const asked = { email: '', persons: [], madeFor: { country: 'AL', region: null, transit: null } };
+  const isOutdated = (destinationCountry: string) =>
+    isForAnotherPlace([{ kind: 'EV-35', outcome: 'favourable' }], asked, { destinationCountry, transitCountries: ['ME'] });
+  expect(['AL', 'NG'].map(isOutdated)).toEqual([false, true]);
 });
 
 test('a physician’s no is not got rid of by another birth date', async () => {

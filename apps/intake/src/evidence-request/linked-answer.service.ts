@@ -19,7 +19,7 @@ import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlace } from './another-place.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
-import { findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
+import { currentFacts, findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
@@ -201,7 +201,7 @@ export class LinkedAnswerService {
         if (refusal !== null) throw new LinkOver(refusal);
         if (isHandedOver(request) && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
-        if (isForAnotherPlace(answered, sealed, standing)) throw new LinkOver('revoked');
+        if (isForAnotherPlace(answered, sealed, await currentFacts(tx, standing.returnId))) throw new LinkOver('revoked');
         const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);

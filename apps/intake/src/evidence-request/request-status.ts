@@ -17,7 +17,7 @@ export interface SealedRequest {
   readonly persons: readonly { readonly personRef: string; readonly label: string }[];
   /** Who was on the return when it was asked; older requests do not say. */
   readonly onFile?: readonly string[];
-  /** Where the return led then; older requests do not say. */
+  /** Where the return led then, by which way and with which escort; older requests do not say. */
   readonly madeFor?: MadeFor;
   /** Which partner of the directory was asked, by the word of whoever asked. */
   readonly partnerId?: string | null;

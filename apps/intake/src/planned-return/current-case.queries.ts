@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import { DOUBTS } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
 import type { KeptEvidence } from './evidence-on-file.js';
-import { OF_A_JOURNEY } from './made-for-place.js';
+import { CARING_ESCORTS, OF_A_JOURNEY } from './made-for-place.js';
 import { DANGERS, SITUATIONS, WEIGHING_PAPERS } from './new-danger.js';
 import type { NewDanger, Situated } from './new-danger.js';
 
@@ -76,7 +76,7 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
       'region', coalesce(f.region, (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1)),
       'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE (${IS_OF_JOURNEY} OR e.kind = 'EV-01') AND w.return_id = e.return_id AND w.revision = e.revision),
       'escort', (SELECT w.facts ->> 'escortType' FROM return_revision w WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision >= e.revision
-        AND w.facts ->> 'escortType' IN ('social', 'medical') ORDER BY w.revision LIMIT 1))
+        ORDER BY array_position('{${CARING_ESCORTS.join(',')}}'::text[], w.facts ->> 'escortType') DESC NULLS LAST LIMIT 1))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
 const DATED_PAPERS = `SELECT json_build_object('kind', e.kind, 'outcome', e.outcome, 'persons', e.persons, 'validFrom', e.valid_from,

@@ -6,9 +6,9 @@ import { ownCountriesPassed } from '../facts/contradictions.js';
 export interface MadeFor {
   readonly country: string | null;
   readonly region: string | null;
-  /** As it was then: a paper on the journey is for the countries on the way that were known. */
+  /** As it was then: a paper on the journey is for the countries on the way that were known, an assessment (EV-01) for her own among them. */
   readonly transit: readonly string[] | null;
-  /** Of a paper on the journey: the escort that was planned then, or first afterwards, as the paper may have asked for it. */
+  /** Of a paper on the journey: the strongest escort that was planned then or since, as the paper may have asked for it. */
   readonly escort?: string | null;
 }
 
@@ -28,19 +28,28 @@ const OF_A_COUNTRY: readonly string[] = [
 const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23'];
 /** Travel plan and a specialist's opinion "on this journey": for its days and its way. */
 export const OF_A_JOURNEY: readonly string[] = ['EV-22', 'EV-35'];
+/** Escorts that care for her, the weaker first. */
+export const CARING_ESCORTS: readonly string[] = ['social', 'medical'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
+
+/** What a paper would be made for today. */
+export const madeForNow = (facts: Facts): MadeFor & { readonly transit: readonly string[] } => ({
+  country: stated(facts.destinationCountry),
+  region: stated(facts.destinationRegion),
+  transit: Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [],
+  escort: stated(facts.escortType),
+});
 
 /** Whether a record counts where the return leads now. A danger that was found counts everywhere. */
 export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
   // An asylum record is about a country where it shows that this one takes the claim over (F-LP-16).
   const isOfCountry = OF_A_COUNTRY.includes(kind) || (kind === 'EV-09' && facts.responsibleStateTransfer === 'yes');
   if (outcome === 'adverse' || madeFor === undefined || !isOfCountry) return true;
-  const [country, region] = [stated(facts.destinationCountry), stated(facts.destinationRegion)];
+  const { country, region, transit } = madeForNow(facts);
   if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
   if (isElsewhere && OF_A_REGION.includes(kind)) return false;
-  const transit = Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [];
   const wasKnown = (through: string): boolean => madeFor.transit?.includes(through) ?? false;
   // She may have fled from there: that is for an assessor to say, not for the officer who books.
   if (kind === 'EV-01') return ownCountriesPassed(facts).every(wasKnown);
@@ -48,9 +57,10 @@ export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>,
 }
 
 /** Who may travel with a nurse may not be able to without. */
-function isForEscort({ outcome, madeFor }: Made, facts: Facts): boolean {
+export function isForEscort({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
   const [then, now] = [stated(madeFor?.escort), stated(facts.escortType)];
-  return outcome === 'adverse' || then === null || now === null || then === now;
+  if (!OF_A_JOURNEY.includes(kind) || outcome === 'adverse' || then === null || now === null) return true;
+  return CARING_ESCORTS.indexOf(now) >= CARING_ESCORTS.indexOf(then);
 }
 
 /**

@@ -1355,7 +1355,9 @@ describe('evidence', () => {
 
     test('SG-35: papers on the journey do not outlast its escort', async () => {
       const { caseRef } = await registered();
-      expect(await notCountingAfter(caseRef, { escortType: 'medical' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
+      expect(await notCountingAfter(caseRef, { escortType: 'social' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
+      expect(await notCountingAfter(caseRef, { escortType: 'none' })).toEqual(['EV-22', 'EV-35']);
+      expect(await notCountingAfter(caseRef, { escortType: 'medical' })).toEqual([]);
       for (const escortType of ['social', 'none']) expect(await notCountingAfter(caseRef, { escortType })).toEqual(['EV-22', 'EV-35']);
       expect(await notCountingAfter(caseRef, { escortType: 'medical' })).toEqual([]);
     });

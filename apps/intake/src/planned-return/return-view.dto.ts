@@ -116,7 +116,7 @@ export class EvidenceRecordView {
   @ApiProperty({ type: [String], nullable: true }) persons!: readonly string[] | null;
   @ApiProperty(TIME) recordedAt!: string;
   @ApiProperty({ type: String, nullable: true }) document!: string | null;
-  /** False: it was made for another destination, way or date, before a new danger or by a former guardian, and the review does not see it. */
+  /** False: it was made for another destination, way, escort or date, before a new danger or by a former guardian, and the review does not see it. */
   @ApiProperty() counts!: boolean;
 }
 
