@@ -78,7 +78,7 @@ const typedOf = ({ contact: { organisation, name, phone }, ...leg }: Journey['le
 });
 
 /** The region where a leg ends, once its country is known. */
-function EndRegion({ leg, error, say }: { readonly leg: TypedLeg; readonly error: ReactNode; readonly say: (region: string) => void }) {
+function LegRegion({ leg, error, say }: { readonly leg: TypedLeg; readonly error: ReactNode; readonly say: (region: string) => void }) {
   const { t } = useTranslation('journey');
   if (leg.toCountry === '') return <span />;
   return (
@@ -168,7 +168,7 @@ export function JourneyForm({ journey, returns, relatives = [], destination, onD
               <TextInput {...field(index, 'carrier')} maxLength={80} />
               {index === 0 ? <NativeSelect {...field(index, 'fromCountry')} data={['', ...countries]} /> : <span />}
               <NativeSelect {...field(index, 'toCountry')} data={['', ...countries]} />
-              <EndRegion
+              <LegRegion
                 leg={leg}
                 error={fieldError(error, `#/legs/${index}/toRegion`)}
                 say={(toRegion) => keep(legs.with(index, { ...leg, toRegion }))}

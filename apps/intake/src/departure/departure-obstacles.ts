@@ -289,13 +289,6 @@ export function departureObstacles(
   ];
 }
 
-/** For whoever is not shown her places of risk: beside the legs, `stop-at-risk` would name one. */
-export function withoutPlacesOfRisk(obstacles: readonly DepartureObstacle[]): readonly DepartureObstacle[] {
-  const rest = obstacles.filter(({ about }) => !about.includes('stop-at-risk'));
-  const isAllSaid = rest.length === obstacles.length || rest.some(({ about }) => about.includes('way-not-reviewed'));
-  return isAllSaid ? rest : [...rest, { guard: 'case', about: ['way-not-reviewed'] }];
-}
-
 /** G-12. A flight that was to leave inside the time to object is not cleared by being recorded after it: a late one is changed first. */
 function objectionObstacles(window: DaysToObject | null, { departsAt }: DepartureRecord, departedAt: Date): DepartureObstacle[] {
   if (window === null) return [{ guard: 'G-12', about: ['not-told'] }];

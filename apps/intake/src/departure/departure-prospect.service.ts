@@ -13,7 +13,7 @@ import { isBeforeDeparture } from '../planned-return/attention.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { RECHECK_WINDOW_HOURS } from '../recheck/recheck-kind.js';
-import { departureObstacles, lastLooks, timeToObject, withoutPlacesOfRisk } from './departure-obstacles.js';
+import { departureObstacles, lastLooks, timeToObject } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
 import type { DepartureProspectView, LastLookView } from './departure-prospect.dto.js';
 import { DepartureService } from './departure.service.js';
@@ -72,7 +72,7 @@ export class DepartureProspectService {
       ];
       return {
         earliest: earliestDeparture(standing, times, now),
-        obstacles: toldObstacles(isShown('return.excluded-places', roles) ? obstacles : withoutPlacesOfRisk(obstacles), derived.clearance),
+        obstacles: toldObstacles(obstacles, derived.clearance),
         lastLooks: looksBefore(taken[0]?.departsAt, standing.current?.ownWish ?? false, record, now),
         openJourneys,
         seesOthers,

@@ -202,7 +202,7 @@ describe('a rebooked journey', () => {
     await planAnew();
     expect(await heldVia('NG-FC')).toEqual([false, false]);
     expect(await heldVia('NG-ED')).toEqual([true, true]);
-    expect(codes(await prospect(file, 'mona.monitor')).filter((code) => /^(stop|way)-/.test(code))).toEqual(['way-not-reviewed']);
+    expect(codes(await prospect(file, 'mona.monitor')).filter((code) => /^(stop|way)-/.test(code))).toEqual(['stop-at-risk']);
     await planAnew();
     expect(await heldVia('NG-ED')).toEqual([false, false]);
     expect(await heldVia('NG-DE')).toEqual([true, true]);
@@ -218,6 +218,36 @@ describe('a rebooked journey', () => {
     expect(await held()).toEqual([true, true]);
     await onFile(file, `destination_region = 'NG-FC'`);
     expect(await held()).toEqual([false, false]);
+  });
+
+  test('nor by a travel plan that does not count for her', async () => {
+    const file = await inTheMorning();
+    await rebook(file, 'NG-ED');
+    const revision = await addPaper(intake, file, 'EV-22');
+    await addPaper(intake, file, 'EV-17');
+    await addPerson(intake.acts, file);
+    await onFile(file, `excluded_places = '{NG-ED}', destination_region = 'NG-LA', facts = facts || '{"transitCountries": ["TR"]}'`);
+    const naming = (role: string) =>
+      `evidence SET persons = ARRAY(SELECT person_ref FROM person WHERE return_id = $1 AND role = '${role}')`;
+    const harmless = [naming('principal'), `evidence SET basis = 'stated'`];
+    const lifting = [];
+    for (const change of [
+      ...harmless,
+      naming('accompanying'),
+      'evidence SET valid_from = valid_from - 9, valid_until = valid_from - 1',
+      'evidence SET valid_from = valid_from - 9, valid_until = (SELECT max(window_latest) - 1 FROM return_revision WHERE return_id = $1)',
+      'evidence SET valid_from = valid_from + 1',
+      'return_revision SET window_earliest = window_earliest - 1, window_latest = window_latest - 1',
+      `return_revision SET destination_country = 'GH', destination_region = NULL`,
+      `return_revision SET destination_region = 'NG-FC'`,
+      `return_revision SET facts = facts - 'transitCountries'`,
+    ]) {
+      await intake.outside.query('BEGIN');
+      await intake.outside.query(`UPDATE ${change} WHERE return_id = $1 AND revision = $2`, [file.returnId, revision]);
+      if ((await intake.outside.query('SELECT FROM unplanned_stops($1)', [file.returnId])).rowCount === 0) lifting.push(change);
+      await intake.outside.query('ROLLBACK');
+    }
+    expect(lifting).toEqual(harmless);
   });
 
   test.each<[string, (file: CaseFile) => Promise<number>]>([
