@@ -23,9 +23,14 @@ async function registered(birthDate: string, facts: object = {}, identity: objec
     .send({
       facts: { ageInDoubt: 'no', destinationCountry: 'AL', ...facts },
       persons: [...mother, { role: mother.length > 0 ? 'accompanying' : 'principal', identity: { birthDate, ...identity } }],
-      evidence: [
-        { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
-      ],
+      evidence: ['EV-22', 'EV-28'].map((kind) => ({
+        kind,
+        outcome: 'favourable',
+        basis: 'shown',
+        issuerRole: 'officer',
+        validFrom: '2026-02-01',
+        validUntil: '2030-01-01',
+      })),
     });
   expect(status).toBe(201);
   return body.caseRef as string;
@@ -79,18 +84,36 @@ test('a birthday on which the key service is away for a while is made up for on 
   expect(await on('2026-11-01', caseRef)).toEqual([2, '16-17', 'yes']);
 });
 
-test('a return that an earlier version judged with a paper for another country is judged anew, once', async () => {
-  const caseRef = await registered('2020-06-01');
-  await intake.outside.query(`
-    BEGIN; SET LOCAL session_replication_role = replica;
-    INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, evidence_ends, salt, recorded_at, act_id)
-      SELECT return_id, 2, facts || '{"destinationCountry": "NG"}', persons, 'NG', evidence_ends, salt, recorded_at, act_id
-        FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = '${caseRef}';
-    UPDATE planned_return SET revision = 2 WHERE case_ref = '${caseRef}'; COMMIT`);
-  const sql = 'SELECT additive, evidence_ends FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = $1';
-  expect((await on('2026-11-02', caseRef))[0]).toBe(3);
-  expect((await intake.outside.query(sql, [caseRef])).rows).toEqual([{ additive: false, evidence_ends: {} }]);
-  expect((await on('2026-11-03', caseRef))[0]).toBe(3);
+test('a return that an earlier version judged with a paper or a transfer that does not count is judged anew, once', async () => {
+  const changedThen = async (facts: object, change: object): Promise<string> => {
+    const caseRef = await registered('2020-06-01', facts);
+    await intake.outside.query(`
+      BEGIN; SET LOCAL session_replication_role = replica;
+      INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, evidence_ends, salt, recorded_at, act_id)
+        SELECT return_id, 2, changed, persons, changed ->> 'destinationCountry', evidence_ends, salt, recorded_at, act_id
+          FROM return_revision JOIN planned_return USING (return_id, revision), jsonb_concat(facts, '${JSON.stringify(change)}') changed
+         WHERE case_ref = '${caseRef}';
+      UPDATE planned_return SET revision = 2 WHERE case_ref = '${caseRef}'; COMMIT`);
+    return caseRef;
+  };
+  const throughSerbia = { transitCountries: ['RS'], nationalities: ['NG'], responsibleStateTransfer: 'yes' };
+  const caseRefs = [
+    await changedThen({}, { destinationCountry: 'NG' }),
+    await changedThen({ escortType: 'medical' }, { escortType: 'none' }),
+    await changedThen(throughSerbia, { nationalities: ['RS'] }),
+    await changedThen(throughSerbia, { nationalities: ['GH'] }),
+  ];
+  const sql = `SELECT revision, additive, ARRAY(SELECT jsonb_object_keys(evidence_ends)) AS papers, facts ? 'responsibleStateTransfer' AS transfer
+    FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = ANY ($1) ORDER BY array_position($1, case_ref)`;
+  for (const day of ['2026-11-02', '2026-11-03']) {
+    await on(day, caseRefs[0]!);
+    expect((await intake.outside.query(sql, [caseRefs])).rows).toMatchObject([
+      { revision: 3, additive: false, papers: [] },
+      { revision: 3, additive: false, papers: ['EV-28'] },
+      { revision: 3, additive: false, papers: ['EV-22', 'EV-28'], transfer: false },
+      { revision: 2, transfer: true },
+    ]);
+  }
 });
 
 test('who leaves between the list of the day and her turn is revised no more', async () => {
