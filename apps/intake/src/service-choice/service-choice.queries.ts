@@ -15,3 +15,12 @@ export async function addsUnwantedTracing(tx: Tx, returnId: string): Promise<boo
   );
   return rows.length > 0;
 }
+
+/** Since then nobody has come onto the return, and it leads to the same place. Before its registration it was as registered. */
+export async function isSameReturnSince(tx: Tx, returnId: string, at: Date): Promise<boolean> {
+  const [{ same }] = await tx.query<[{ same: boolean }]>(
+    'SELECT choice_holds($1, coalesce(max(revision), 1)) AS same FROM return_revision WHERE return_id = $1 AND recorded_at <= $2',
+    [returnId, at],
+  );
+  return same;
+}

@@ -56,6 +56,10 @@ test.each([
     [file.returnId],
   );
   expect(rows).toEqual([counts ? { wanted: false, declined: ['SV-16'] } : { wanted: true, declined: null }]);
+  const old = { ...DECLINED, happenedAt: '2020-01-01T10:00:00Z' };
+  const { body } = await intake.act('olga.officer', file, 'service-choices', old, { revision: 2 });
+  expect(body).toMatchObject(counts ? { state: 'ready-for-decision' } : { errors: [{ rule: 'act-time-too-early' }] });
+  expect((await intake.act('olga.officer', file, 'service-choices', { ...old, service: 'SV-15' })).status).toBe(200);
   if (counts || country !== 'NG') return;
   const again = await intake.act('olga.officer', file, 'service-choices', DECLINED, { revision: 2 });
   expect(again.body).toMatchObject({ state: 'ready-for-decision' });

@@ -15,12 +15,20 @@ import { NO_PATCH } from '../planned-return/read-patch.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import type { ServiceChoiceDto } from './service-choice.dto.js';
-import { hasNoToTracing } from './service-choice.queries.js';
+import { hasNoToTracing, isSameReturnSince } from './service-choice.queries.js';
 import { TracingEndService } from './tracing-end.service.js';
 
 /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
 const needsSignature = ({ service, choice }: ServiceChoiceDto): boolean =>
   choice === (service === FAMILY_TRACING ? 'accepted' : 'declined-after-counselling');
+
+/** A choice is stamped with the revision of its entry: an old decline would cover a place, or a person, that it was not about. */
+async function refuseOutdatedDecline(tx: Tx, returnId: string, { choice, happenedAt }: ServiceChoiceDto): Promise<void> {
+  if (choice !== 'declined-after-counselling' || happenedAt === undefined) return;
+  if (await isSameReturnSince(tx, returnId, new Date(happenedAt))) return;
+  const detail = 'the destination has changed since, or who travels: ask the person again';
+  throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'act-time-too-early', detail }]);
+}
 
 /**
  * Which of the services kept open the person takes (domain reference 8.2, Meaning). What is declined after counselling counts as
@@ -63,6 +71,7 @@ export class ServiceChoiceService {
         urgent: endsTracing,
         payload: { service, choice },
       });
+      if (!endsTracing) await refuseOutdatedDecline(tx, standing.returnId, dto);
       await this.acts.effect(tx, standing, recorded, 'service_choice', {
         service_choice_id: newId(),
         service,
