@@ -33,13 +33,18 @@ export async function readService(tx: Tx, partnerId: string, serviceId: string):
 const SERVICE = `SELECT s.partner_service_id AS "serviceId", s.code, p.organisation, s.places, s.capacity_confirmed_at AS "countedAt"
   FROM partner_service s JOIN partner p USING (partner_id) WHERE s.partner_id = $1 AND s.partner_service_id = $2`;
 
-/** So many are free on every day from now on, besides those that are held, which stay held. */
-export async function setFree(tx: Tx, serviceId: string, free: number, from: string, at: Date): Promise<void> {
+/**
+ * So many are free on every day from now on, besides those that are held, which stay held.
+ * @param mayBeOld the number may be older than a promise or a count by hand, and frees nothing that they took
+ */
+export async function setFree(tx: Tx, serviceId: string, free: number, from: string, at: Date, mayBeOld: boolean): Promise<void> {
   await tx.query(
     `UPDATE capacity_month SET changed_in = pg_current_xact_id(), free = ARRAY(
-       SELECT CASE WHEN month + d.n::integer - 1 < $3::date THEN d.free ELSE $2 END FROM unnest(free) WITH ORDINALITY AS d (free, n) ORDER BY d.n)
+       SELECT CASE WHEN month + d.n::integer - 1 < $3::date THEN d.free WHEN NOT $4 THEN $2::int
+                   WHEN d.told THEN least($2, d.free) ELSE least($2, greatest(d.free, $2 - d.held)) END
+         FROM unnest(free, held, told) WITH ORDINALITY AS d (free, held, told, n) ORDER BY d.n)
      WHERE partner_service_id = $1 AND month >= date_trunc('month', $3::timestamp)`,
-    [serviceId, free, from],
+    [serviceId, free, from, mayBeOld],
   );
   await tx.query(
     'UPDATE partner_service SET places = $2, capacity_confirmed_at = $3, version = version + 1 WHERE partner_service_id = $1',

@@ -78,7 +78,7 @@ export class CapacityService {
       if (isOfToday) {
         await this.doubts.askWhoIsShort(tx, service.serviceId, (before.days[0]?.free ?? free) - free, at);
         await shiftFree(tx, service, free, today, at);
-      } else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at);
+      } else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at, caller.machine === true);
       else await setFreeDays(tx, service.serviceId, free, monthsOf(from, to), at);
       // Matching is to know at once, and those who found nobody are to be looked at again.
       afterCommit(tx, () => {

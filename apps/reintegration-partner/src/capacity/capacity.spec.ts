@@ -87,6 +87,22 @@ test('without days it is said for every day from now on; what is held stays held
   ]);
 });
 
+test('a system that names no days opens none that is promised or was closed, and closes any', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 2 });
+  await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
+  const path = `/api/partners/${partnerId}/services/${serviceIds['SV-23']!}/free-places`;
+  await service.call(COORDINATOR, 'post', path, { free: 0, from: '2027-03-21' });
+  const authorization = `Bearer ${await service.issuer.forgedToken(COORDINATOR, { claims: { machine: true } })}`;
+  const after = async (free: number) => {
+    await service.call(COORDINATOR, 'post', path, { free }, { authorization });
+    const { body } = await service.call(COORDINATOR, 'get', `${path}?from=2027-03-20&days=3`);
+    return (body.days as { free: number }[]).map((day) => day.free);
+  };
+  expect(await after(2)).toEqual([2, 0, 1]);
+  expect(await after(0)).toEqual([0, 0, 0]);
+  expect(await after(3)).toEqual([3, 0, 2]);
+});
+
 test('every service is counted for the days it is kept and no others: one place, taken in spring, free again in its time', async () => {
   await service.partner('ngo-harbour', { places: 1 });
   const first = await service.requested(facts());
