@@ -1413,6 +1413,27 @@ describe('follow-ups', () => {
     await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
   });
 
+  test('a dated no or danger that is sent again is no news; with another hour, another word or no hour it is', async () => {
+    const caseRef = await arrived();
+    const id = (await followUps(caseRef))[0]?.id ?? '';
+    const happenedAt = service.clock.now().toISOString();
+    const [danger, no] = [
+      { safety: 'threatened', happenedAt },
+      { wish: 'stop', happenedAt },
+    ];
+    const undated = { safety: 'threatened' };
+    const unreached = { ...danger, contact: 'not-reached', retrafficking: 'unknown' };
+    for (const news of [danger, { ...danger, retrafficking: 'suspected' }, undated, undated, unreached, unreached, no])
+      expect((await report(id, news)).status).toBe(201);
+    const { facts: known, ...more } = facts();
+    await service.send(messageOf(ReturnRevised, { ...more, caseRef, revision: 3, facts: { ...known, monitoringChoice: 'accepted' } }));
+    await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
+    for (const old of [danger, no]) expect((await report(id, old)).body.type).toBe('/problems/already-reported');
+    expect((await report(id, no, OTHER)).status).toBe(404);
+    service.clock.advance({ minutes: 1 });
+    expect((await report(id, { ...no, happenedAt: service.clock.now().toISOString() })).body).toMatchObject({ stopped: true });
+  });
+
   const states = async (caseRef: string) => {
     await service.settled();
     return (await followUps(caseRef)).map(({ state }) => state).join();

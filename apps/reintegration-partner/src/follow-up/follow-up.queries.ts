@@ -68,6 +68,21 @@ export async function recordReport(
   );
 }
 
+/** Where this account has reported the very same of the case before. */
+export async function sameReport(
+  tx: Tx,
+  caseRef: string,
+  by: string,
+  { told, ...report }: { readonly told?: object },
+): Promise<Pick<FollowUpRow, 'caseRef' | 'partnerId'> | undefined> {
+  const rows = await tx.query<Pick<FollowUpRow, 'caseRef' | 'partnerId'>[]>(
+    `SELECT case_ref AS "caseRef", partner_id AS "partnerId" FROM follow_up
+     WHERE case_ref = $1 AND reported_by = $2 AND report = $3 AND recorded_for IS NOT DISTINCT FROM $4`,
+    [caseRef, by, report, told ?? null],
+  );
+  return rows[0];
+}
+
 /** Cases with a follow-up past its grace; some at a time. */
 export function dueFollowUps(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ followUpId: string; caseRef: string }[]> {
   return tx.query<{ followUpId: string; caseRef: string }[]>(

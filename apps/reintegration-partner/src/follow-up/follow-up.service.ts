@@ -31,7 +31,7 @@ import {
   recordReport,
 } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
-import { outOfTurn, reachedAtOf, silencesAt } from './report-turn.service.js';
+import { outOfTurn, reachedAtOf, refuseRepeat, silencesAt } from './report-turn.service.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
@@ -88,6 +88,7 @@ export class FollowUpService {
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });
+      await asSystem(tx, () => refuseRepeat(tx, caseRef, caller.userId, dto));
       const planned = await readFollowUp(tx, followUpId);
       const partnerId = planned?.partnerId ?? null;
       if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) {

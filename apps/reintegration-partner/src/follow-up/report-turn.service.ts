@@ -3,9 +3,9 @@ import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import { isInFuture } from '../arrival/report-hour.js';
 import { reportableFrom } from './due-dates.js';
-import { wasNotReached } from './follow-up-findings.js';
+import { tellsOfDanger, wasNotReached } from './follow-up-findings.js';
 import type { FollowUpReportDto } from './follow-up.dto.js';
-import { isLaterOneListed, lastSilence, silenceToMakeUp } from './follow-up.queries.js';
+import { isLaterOneListed, lastSilence, sameReport, silenceToMakeUp } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
 
 /** When she was reached, at the latest: an hour is typed to the minute. That nobody was reached counts as of now. */
@@ -30,14 +30,26 @@ export async function silencesAt(tx: Tx, followUp: FollowUpRow, now: Date): Prom
   };
 }
 
+const unheard = (caseRef: string): string => `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
+
+/**
+ * Danger and a no are heard out of turn, but once: an old no would end the visits that she has wanted again since. Only the hour at which
+ * she was reached tells a repeat from news. As the system: another partner may have taken over.
+ */
+export async function refuseRepeat(tx: Tx, caseRef: string, by: string, dto: FollowUpReportDto): Promise<void> {
+  if (typeof dto.happenedAt !== 'string' || wasNotReached(dto) || !(tellsOfDanger(dto) || dto.wish === 'stop')) return;
+  const about = await sameReport(tx, caseRef, by, dto);
+  if (about !== undefined) throw new Problem('already-reported', 409, `The same is on record for this hour. ${unheard(caseRef)}`, about);
+}
+
 /** Why a report does not count for this visit; null: it does. */
 export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, last }: Silences, now: Date): Error | null {
   if (own !== null && !wasNotReached(dto)) return misdated(dto, last ?? own, now);
   const { caseRef, partnerId, state } = followUp;
-  const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
   const about = { caseRef, partnerId };
-  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
-  if (state === 'stopped') return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
+  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard(caseRef)}`, about);
+  if (state === 'stopped')
+    return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard(caseRef)}`, about);
   const from = reportableFrom(followUp);
   if (now < from) return new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() });
   return misdated(dto, last !== null && last > from ? last : from, now);
