@@ -12423,7 +12423,7 @@ export interface paths {
                         "application/json": components["schemas"]["ArrivalHourView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-confirmed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-confirmed`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14141,6 +14141,8 @@ export interface components {
             timeZone?: string | null;
             /** @enum {string} */
             state: "asked" | "awaiting-call-back" | "accepted" | "refused";
+            /** Format: uuid */
+            refusalId?: string | null;
             othersConditions?: ("arrival-by-day" | "notice-48h")[];
         };
         ArrivalView: {
@@ -15518,6 +15520,8 @@ export interface components {
             /** @enum {string} */
             answer: "accepted" | "refused";
             othersConditions?: ("arrival-by-day" | "notice-48h")[];
+            /** Format: uuid */
+            refusalId?: string | null;
             onBehalf?: components["schemas"]["OnBehalfDto"];
         };
         IdentityAccessPage: {

@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** The journey was moved, or a yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
-export default function NewHour({ request, hour: { arrivesAt, timeZone, state, othersConditions = [] }, onDone }: Props) {
+export default function NewHour({ request, hour: { arrivesAt, timeZone, state, refusalId = null, othersConditions = [] }, onDone }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const when = useFormat().zoned(arrivesAt, timeZone);
   const { onBehalf } = useOnBehalf(request.partnerId);
@@ -24,7 +24,10 @@ export default function NewHour({ request, hour: { arrivesAt, timeZone, state, o
   const calledBack = api.useMutation('post', '/api/support-requests/{id}/arrival-hour/call-back', { onSuccess: onDone });
   const say = (answer: 'accepted' | 'refused') => {
     if (isComplete())
-      answered.mutate({ params, body: { arrivesAt, answer, othersConditions, ...(onBehalf === undefined ? {} : { onBehalf }) } });
+      answered.mutate({
+        params,
+        body: { arrivesAt, answer, othersConditions, refusalId, ...(onBehalf === undefined ? {} : { onBehalf }) },
+      });
   };
   const error = answered.error ?? calledBack.error;
   if (state === 'accepted') return <Alert color="green">{t('hour.accepted', { when })}</Alert>;

@@ -1611,6 +1611,7 @@ describe('the hour of arrival (3.3)', () => {
   const NIGHT = '2027-03-23T23:00:00.000Z';
   const changed = (caseRef: string, arrivesAt: string, at: string) =>
     service.send(messageOf(ReturnHourChanged, { caseRef, authority: 'authority-north', arrivesAt, at }));
+  const refusalOf = async (path: string) => ({ refusalId: (await service.call(COORDINATOR, 'get', path)).body.arrivalHour.refusalId });
   const stateOf = async (path: string, user: Parameters<PartnerHarness['call']>[0] = COORDINATOR): Promise<string | undefined> =>
     ((await service.call(user, 'get', path)).body.arrivalHour as { state: string } | null)?.state;
   const acceptedFor = (caseRef: string, hour: string | null) =>
@@ -1622,8 +1623,8 @@ describe('the hour of arrival (3.3)', () => {
     const { caseRef } = message;
     const { requestId } = await service.requested(message);
     const path = `/api/support-requests/${requestId}`;
-    const say = (arrivesAt: string, answer: string, user = COORDINATOR) =>
-      service.call(user, 'post', `${path}/arrival-hour`, { arrivesAt, answer });
+    const say = (arrivesAt: string, answer: string, user = COORDINATOR, read = {}) =>
+      service.call(user, 'post', `${path}/arrival-hour`, { arrivesAt, answer, ...read });
     await service.confirm(COORDINATOR, requestId);
     expect(await stateOf(path)).toBeUndefined();
     await changed(caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
@@ -1643,7 +1644,7 @@ describe('the hour of arrival (3.3)', () => {
     expect((await say(NIGHT, 'refused')).body).toEqual({ arrivesAt: NIGHT, state: 'refused' });
     const refused = await service.expectLeft(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('hour-refused'));
     expect(refused.audience).toEqual([{ role: 'officer', organisation: 'authority-north' }]);
-    expect((await say(NIGHT, 'accepted')).body).toEqual({ arrivesAt: NIGHT, state: 'accepted' });
+    expect((await say(NIGHT, 'accepted', COORDINATOR, await refusalOf(path))).body).toEqual({ arrivesAt: NIGHT, state: 'accepted' });
     await acceptedFor(caseRef, NIGHT);
     for (const { dedupeKey } of [asked, refused]) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
 
@@ -1818,8 +1819,20 @@ describe('the hour of arrival (3.3)', () => {
       expect([await inTheWay(confirmationId), await inTheWay(confirmationId, { departing: true })]).toEqual([[], ['arrival-hour']]);
     });
 
+    test('stays refused when an earlier yes is sent again', async () => {
+      const { requestId, path, planned, say } = await given();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await planned();
+      await say('refused');
+      const first = await refusalOf(path);
+      expect((await say('accepted', first)).status).toBe(200);
+      await say('refused');
+      for (const read of [{}, first]) expect((await say('accepted', read)).status).toBe(412);
+      expect(await stateOf(path)).toBe('refused');
+    });
+
     test('is among what waits for an answer while it is asked, for whoever leads alone', async () => {
-      const { requestId, planned, say } = await given();
+      const { requestId, path, planned, say } = await given();
       const waiting = async (user = COORDINATOR) =>
         (await service.call(user, 'get', '/api/support-requests?open=true')).body.items.length as number;
       await service.confirm(COORDINATOR, requestId, BY_DAY);
@@ -1827,7 +1840,7 @@ describe('the hour of arrival (3.3)', () => {
       await planned();
       expect([await waiting(), await waiting(OTHER)]).toEqual([1, 0]);
       for (const answer of ['refused', 'accepted']) {
-        await say(answer);
+        expect((await say(answer, await refusalOf(path))).body.state).toBe(answer);
         expect(await waiting()).toBe(0);
       }
     });

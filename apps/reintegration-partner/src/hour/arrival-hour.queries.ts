@@ -14,6 +14,8 @@ export interface PlannedHour {
   readonly toldPerson: string | null;
   /** The promise of the partner that said it. */
   readonly confirmationId: string | null;
+  /** null: what it said last is not a no. */
+  readonly refusalId: string | null;
 }
 
 /** Makes room for cases that were not heard of yet: their facts come later. Of an erased person nothing is kept. */
@@ -59,7 +61,8 @@ export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promis
 export async function readHour(tx: Tx, caseRef: string): Promise<PlannedHour | undefined> {
   const rows = await tx.query<PlannedHour[]>(
     `SELECT arrives_at AS "arrivesAt", is_first AS first, CASE WHEN called_back_by IS NULL THEN told_to END AS "toldTo", told_person AS "toldPerson",
-       confirmation_id AS "confirmationId" FROM arrival_hour WHERE case_ref = $1 AND arrives_at IS NOT NULL`,
+       confirmation_id AS "confirmationId", CASE WHEN refused THEN answer_id END AS "refusalId"
+     FROM arrival_hour WHERE case_ref = $1 AND arrives_at IS NOT NULL`,
     [caseRef],
   );
   return rows[0];
@@ -142,7 +145,8 @@ export async function noteAnswer(
 ): Promise<void> {
   await changeOne(
     tx,
-    `UPDATE arrival_hour SET refused = $2, told_to = $3, told_person = $4, confirmation_id = $5, called_back_by = NULL WHERE case_ref = $1`,
+    `UPDATE arrival_hour SET refused = $2, told_to = $3, told_person = $4, confirmation_id = $5, called_back_by = NULL, answer_id = DEFAULT
+     WHERE case_ref = $1`,
     [caseRef, said.refused, said.toldTo, said.toldPerson, said.confirmationId],
   );
 }

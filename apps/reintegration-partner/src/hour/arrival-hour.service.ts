@@ -167,7 +167,11 @@ export class ArrivalHourService {
   }
 
   /** `not-found` 404, `nothing-confirmed` 409 for a partner that does not lead; 422 when another hour is planned now, or none is asked, or a condition was not read. */
-  answer(caller: Caller, requestId: string, { arrivesAt, answer, othersConditions, onBehalf }: HourAnswerDto): Promise<ArrivalHourView> {
+  answer(
+    caller: Caller,
+    requestId: string,
+    { arrivesAt, answer, othersConditions, refusalId, onBehalf }: HourAnswerDto,
+  ): Promise<ArrivalHourView> {
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, onBehalf));
       const lead = leadOf(each);
@@ -182,6 +186,10 @@ export class ArrivalHourService {
           { pointer: '#/othersConditions', rule: 'conditions-read', detail: 'must be the conditions that hold now' },
         ]);
       }
+      // A yes that knows nothing of the no may be older than it.
+      const isRefused = hour.refusalId !== null && hour.confirmationId === lead.confirmationId;
+      if (answer === 'accepted' && isRefused && hour.refusalId !== refusalId?.toLowerCase())
+        throw new Problem('revision-changed', 412, 'This hour was refused: read the request, and name its refusalId to take that back.');
       await recordAnswer(tx, caller, 'support-request.answer-hour', each, { arrivesAt, answer, told: onBehalf }, at);
       const about = { each, lead, arrivesAt: hour.arrivesAt };
       return asSystem(tx, () => {

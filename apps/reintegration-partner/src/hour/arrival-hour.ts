@@ -9,6 +9,7 @@ export interface ArrivalHour {
   readonly arrivesAt: string;
   readonly timeZone: string | null;
   readonly state: HourState;
+  readonly refusalId: string | null;
   readonly othersConditions: readonly SupportCondition[];
 }
 

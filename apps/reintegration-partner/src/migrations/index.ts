@@ -72,6 +72,7 @@ import { RefusalKept1781400120000 } from './1781400120000-refusal-kept.js';
 import { PartnerWords1781500200000 } from './1781500200000-partner-words.js';
 import { StillMissed1781500300000 } from './1781500300000-still-missed.js';
 import { OnceVetted1781600100000 } from './1781600100000-once-vetted.js';
+import { RefusalNamed1781600400000 } from './1781600400000-refusal-named.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -153,4 +154,5 @@ export const MIGRATIONS: MigrationClass[] = [
   PartnerWords1781500200000,
   StillMissed1781500300000,
   OnceVetted1781600100000,
+  RefusalNamed1781600400000,
 ];

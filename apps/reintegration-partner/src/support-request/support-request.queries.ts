@@ -40,7 +40,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
       (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
     (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'timeZone', h.time_zone, 'othersConditions', coalesce(k.others_conditions, '{}'),
-        'state', ${HOUR_STATE})
+        'state', ${HOUR_STATE}, 'refusalId', CASE WHEN h.refused AND h.confirmation_id = k.confirmation_id THEN h.answer_id END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
         AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_left(o.case_ref))) AS "arrivalHour"
