@@ -1,4 +1,10 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const DROPS_WISH = `IF NEW.status <> 'vetted' THEN
+    NEW.proposed := NULL;
+  ELSIF`;
+const KEEPS_WISH = `IF NEW.status = 'vetted' AND`;
 
 /**
  * A partner that is vetted no longer may look after people still: where its letters go, and that it need not keep away, is said by two.
@@ -10,7 +16,7 @@ export class OnceVetted1781600100000 implements MigrationInterface {
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
 ALTER TABLE partner ADD was_vetted boolean NOT NULL DEFAULT false;
-CREATE OR REPLACE TRIGGER partner_changed_by_two BEFORE UPDATE ON partner FOR EACH ROW WHEN (NEW.status = 'vetted') EXECUTE FUNCTION refuse_trust_alone();
+${inFunction('refuse_trust_alone', DROPS_WISH, KEEPS_WISH)}
 UPDATE partner SET was_vetted = true WHERE status <> 'invited' OR partner_id IN (SELECT partner_id FROM offer);
 CREATE FUNCTION refuse_readmitting_alone() RETURNS trigger LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
@@ -24,7 +30,11 @@ BEGIN
   ) THEN
     RAISE EXCEPTION 'trust in partner % was widened by one', NEW.partner_id USING ERRCODE = 'check_violation', CONSTRAINT = 'partner_changed_by_two';
   END IF;
-  IF NEW.checked_by IS NULL OR OLD.proposed IS NOT NULL AND NEW.proposed IS NULL THEN
+  -- Whoever else writes takes a first word back, but no wish: what is left of it unaltered stays its author's.
+  IF NEW.checked_by IS NULL AND NEW.status = OLD.status AND OLD.proposed || NEW.proposed = OLD.proposed THEN
+    NEW.checked_by := OLD.checked_by;
+    NEW.checked_person := OLD.checked_person;
+  ELSIF NEW.checked_by IS NULL OR OLD.proposed IS NOT NULL AND NEW.proposed IS NULL THEN
     NEW.proposed := NULL;
     NEW.checked_by := NULL;
     NEW.checked_person := NULL;
@@ -38,7 +48,7 @@ CREATE TRIGGER partner_without_vetting BEFORE UPDATE ON partner FOR EACH ROW EXE
   async down(db: QueryRunner): Promise<void> {
     await db.query(`
 DROP FUNCTION refuse_readmitting_alone CASCADE;
-CREATE OR REPLACE TRIGGER partner_changed_by_two BEFORE UPDATE ON partner FOR EACH ROW EXECUTE FUNCTION refuse_trust_alone();
+${inFunction('refuse_trust_alone', KEEPS_WISH, DROPS_WISH)}
 ALTER TABLE partner DROP was_vetted;
 UPDATE partner SET proposed = NULL, checked_by = NULL, checked_person = NULL WHERE status <> 'vetted' AND proposed IS NOT NULL;`);
   }

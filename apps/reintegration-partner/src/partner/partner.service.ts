@@ -242,16 +242,15 @@ function said(
   caller: Caller,
 ): Said {
   if (isSecond) return before.proposed === null ? { status: 'vetted' } : { ...agreedChange(before, before.proposed), proposed: null };
-  if (wanted === 'vetted' && before.status !== 'vetted') {
-    // Else the wish of another would go on as the caller's, and who had it could agree to it.
-    const mine = before.firstWordIsYours ? before : { ...before, proposed: null };
-    return { ...said(mine, dto, false, caller), ...firstWord(caller, before.status) };
-  }
-  if (!before.wasVetted) return { ...dto, status: wanted };
-  if (before.status !== 'suspended' || wanted !== 'invited') return saidAlone(before, dto, wanted ?? before.status, caller);
+  const vets = wanted === 'vetted' && before.status !== 'vetted';
   // A suspension ends by a vetting.
-  const { notTaken = [], ...rest } = saidAlone(before, dto, 'suspended', caller);
-  return { ...rest, notTaken: ['status', ...notTaken] };
+  const takesTwo = vets || (before.wasVetted && before.status === 'suspended' && wanted === 'invited');
+  const status = takesTwo ? before.status : (wanted ?? before.status);
+  const alone: Said = before.wasVetted ? saidAlone(before, dto, status, caller) : { ...dto, status };
+  if (!takesTwo) return alone;
+  // A second operator agrees to a wish and to a vetting in the same words, so only one of them waits at a time.
+  if (vets && before.proposed === null && alone.proposed == null) return { ...alone, ...firstWord(caller, status) };
+  return { ...alone, notTaken: ['status', ...(alone.notTaken ?? [])] };
 }
 
 /** Of a partner that is or was vetted, and has `status` afterwards. */

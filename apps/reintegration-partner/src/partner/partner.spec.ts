@@ -3,8 +3,10 @@ import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { Transactions } from '@safeguard/persistence';
 import pg from 'pg';
+import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../test/harness.js';
 import { PARTNER_CONFLICTS } from '../matching/partner-obstacles.js';
+import { OnceVetted1781600100000 } from '../migrations/1781600100000-once-vetted.js';
 
 let service: PartnerHarness;
 
@@ -222,8 +224,43 @@ describe('a partner that is vetted no longer', () => {
     await say(OPERATOR, other);
     expect(await say(OPERATOR, { proposed: null })).toMatchObject({ proposed: null, vettedOnce: false });
     await say(OPERATOR, other);
-    await say(SECOND, { ...vetted, name: 'Renamed House' });
-    expect(await say(OPERATOR, vetted)).toMatchObject(own);
+    const waiting = { ...own, proposed: other, vettedOnce: false, notTaken: ['status'] };
+    expect(await say(SECOND, { ...vetted, name: 'Renamed House' })).toMatchObject({ ...waiting, name: 'Renamed House' });
+    expect(await say(OPERATOR, vetted)).toMatchObject({ ...waiting, firstWordIsYours: true });
+    expect(await say(SECOND, { ...vetted, proposed: null })).toMatchObject({ ...waiting, proposed: null });
+    expect(await say(SECOND, vetted)).toMatchObject({ status: 'suspended', vettedOnce: true });
+    expect(await say(SECOND, { ...vetted, ...other })).toMatchObject(waiting);
+  });
+
+  test('keeps a wish, and whose it is, while others write', async () => {
+    const say = await harbour();
+    const path = `/api/partners/${String((await say(OPERATOR, { status: 'invited' })).partnerId)}`;
+    await say(OPERATOR, other);
+    expect(await say(SECOND, { vettingExpiresOn: '2031-01-01' })).toMatchObject({ proposed: other, firstWordIsYours: false });
+    await service.call(COORDINATOR, 'post', `${path}/conflict-declaration`, { conflicts: [] });
+    expect((await service.call(OPERATOR, 'get', path)).body).toMatchObject({ version: 5, proposed: other, firstWordIsYours: true });
+    const forger = { userId: 'forger', organisation: 'operations', roles: ['operator'] };
+    await service.app.get(Transactions).run(forger, (tx) => tx.query(`UPDATE partner SET proposed = proposed || '{"hasAccount": false}'`));
+    expect(await service.rows('SELECT proposed, checked_by FROM partner')).toEqual([{ proposed: null, checked_by: null }]);
+  });
+
+  test('is known after the upgrade by its status or a request; going back turns no wish into a vetting', async () => {
+    const say = await harbour();
+    await service.requested(facts());
+    await say(OPERATOR, { status: 'invited' });
+    await say(OPERATOR, other);
+    await service.partner('ngo-vetted');
+    for (const status of ['invited', 'suspended'])
+      await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, organisation: `ngo-${status}`, status });
+    const db = { query: (sql: string) => service.db.query(`SET LOCAL ROLE reintegration_partner_owner; ${sql}`) } as unknown as QueryRunner;
+    await new OnceVetted1781600100000().down(db);
+    await new OnceVetted1781600100000().up(db);
+    expect(await service.rows('SELECT organisation, was_vetted, proposed, checked_by FROM partner ORDER BY 1')).toMatchObject([
+      { organisation: 'ngo-harbour', was_vetted: true, proposed: null, checked_by: null },
+      { organisation: 'ngo-invited', was_vetted: false },
+      { organisation: 'ngo-suspended', was_vetted: true },
+      { organisation: 'ngo-vetted', was_vetted: true },
+    ]);
   });
 
   test('is guarded by the database too', async () => {

@@ -21,7 +21,7 @@ export interface PartnerChange extends Partial<Trust> {
   places?: readonly StatedPlace[];
 }
 
-/** What one operator wants said of a vetted partner, until a second one agrees. */
+/** What one operator wants said of a partner that is or was vetted, until a second one agrees. */
 export interface Proposed extends Partial<Trust> {
   /** Places that receive people in other districts than before. */
   readonly places?: readonly Pick<PartnerPlace, 'placeId' | 'premises'>[];

@@ -37,7 +37,7 @@ function useLines(partner: Partner, wish: Wish): readonly string[] {
   ];
 }
 
-/** What one operator wants changed of a vetted partner: another one agrees, and either takes it back. */
+/** What one operator wants changed of a partner that is or was vetted: another one agrees, and either takes it back. */
 export function Proposed({ partner, wish }: { readonly partner: Partner; readonly wish: Wish }) {
   const { t } = useTranslation('operator');
   const lines = useLines(partner, wish);
