@@ -671,6 +671,14 @@ describe('8.2: days that move within what an old promise covers', () => {
     expect(await move('2027-04-01', '2027-04-03', '2027-04-06')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
   });
 
+  test.each(['2027-04-05', '2027-04-06'])('back to within 30 days of it await no word, and end the reminder (until %s)', async (latest) => {
+    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    expect(await move('2027-03-29', '2027-04-05')).toEqual([{ state: 'standing', by: expect.any(Date) }]);
+    expect(await move('2027-03-30', '2027-03-31', latest)).toEqual([{ state: 'standing', by: null }]);
+    const [promise] = await service.rows<{ id: string }>('SELECT confirmation_id AS id FROM confirmation');
+    await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-09:reaffirm:${promise!.id}`);
+  });
+
   test.each([false, true])('to this very day keep it, in doubt until the partner speaks (asked before: %s)', async (wasAsked) => {
     const { move } = await promisedFor('2027-03-31', '2027-04-06');
     if (wasAsked) await move('2027-04-01', '2027-04-04');

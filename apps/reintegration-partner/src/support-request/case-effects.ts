@@ -209,6 +209,8 @@ function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effect
     if (validity === null) continue;
     effects.moves.push({ confirmationId: confirmation.confirmationId, ...validity });
     if (confirmation.state !== 'standing') continue;
+    if (confirmation.reaffirmBy !== null && validity.reaffirmBy === null && !confirmation.inDoubt)
+      effects.messages.push(attentionCleared(reaffirmKey(confirmation.confirmationId), at));
     effects.messages.push(
       supportConfirmed({ ...confirmation, version: confirmation.version + 1, caseRef: of.caseRef, validUntil: validity.validUntil }),
     );

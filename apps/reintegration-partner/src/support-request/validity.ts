@@ -48,19 +48,18 @@ function validityWithin(window: Window, promise: ConfirmationRow, at: Date, rule
   return validity.reaffirmBy < grace ? { ...validity, reaffirmBy: grace } : validity;
 }
 
-/** null: it stays as it is. A first day that moves alone brings nearer a word that is awaited, and asks for no new one. */
+/** null: it stays as it is. A first day that moves alone ends or brings nearer the wait for a word, and asks for no new one. */
 export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity | null {
   const validity = validityWithin(window, promise, at, rules);
   if (validity.validUntil.getTime() !== Date.parse(promise.validUntil)) return validity;
-  if (!counts(promise) || promise.reaffirmBy === null || validity.reaffirmBy === null) return null;
-  return validity.reaffirmBy < new Date(promise.reaffirmBy) ? validity : null;
+  if (!counts(promise) || promise.reaffirmBy === null) return null;
+  return validity.reaffirmBy === null || validity.reaffirmBy < new Date(promise.reaffirmBy) ? validity : null;
 }
 
 /** Nobody travels on a promise that waits for the word of day 30. Once the window has begun no deadline sees to that. */
 export function isAwaitedTooLate(window: Window | null, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): boolean {
   if (window === null || window.earliest > dayOf(at) || !counts(promise)) return false;
-  const moved = movedWithin(window, promise, at, rules);
-  return (moved ?? promise).reaffirmBy !== null && validityWithin(window, promise, at, rules).reaffirmBy !== null;
+  return (movedWithin(window, promise, at, rules) ?? promise).reaffirmBy !== null;
 }
 
 const counts = ({ state, inDoubt }: ConfirmationRow): boolean => state === 'standing' && !inDoubt;
