@@ -226,8 +226,13 @@ function isWarnedSinceJudged(notes: readonly RegionNote[], region: string): bool
   const judged = latest(
     notes.filter((note) => note.region === region && note.record.outcome === 'favourable').map(({ record }) => record.validFrom),
   );
+  return isWarnedSince(notes, region, judged ?? '');
+}
+
+/** Whether a note of that day or later speaks against the region, what it lies in, or a part of it. */
+export function isWarnedSince(notes: readonly RegionNote[], region: string, day: string): boolean {
   return notes.some(
-    (note) => isAgainst(note) && note.record.validFrom >= (judged ?? '') && concerns({ region: note.region, isWorrying: true }, region),
+    (note) => isAgainst(note) && note.record.validFrom >= day && concerns({ region: note.region, isWorrying: true }, region),
   );
 }
 

@@ -98,13 +98,11 @@ export async function endOverride(tx: Tx, overrideId: string, reason: string, by
   ]);
 }
 
-/** Whether a favourable note (EV-06) on that region, dated on or after a day, is on record, and none against it or the country since. */
-export async function hasFavourableNote(tx: Tx, noteId: string, country: string, region: string, since: string): Promise<boolean> {
-  const rows = await tx.query<unknown[]>(
-    `SELECT FROM standing_region_note n WHERE region_note_id = $1 AND country = $2 AND region = $3 AND outcome = 'favourable' AND dated >= $4
-       AND NOT EXISTS (SELECT FROM standing_region_note a
-                        WHERE a.country = $2 AND a.dated >= n.dated AND a.outcome = 'adverse' AND coalesce(a.region = $3, true))`,
-    [noteId, country, region, since],
+/** The day of that note (EV-06), if it counts, is favourable and on that region. */
+export async function favourableNoteDay(tx: Tx, noteId: string | null, country: string, region: string): Promise<string | undefined> {
+  const rows = await tx.query<{ dated: string }[]>(
+    `SELECT dated::text FROM standing_region_note WHERE region_note_id = $1 AND country = $2 AND region = $3 AND outcome = 'favourable'`,
+    [noteId, country, region],
   );
-  return rows.length > 0;
+  return rows[0]?.dated;
 }

@@ -7,14 +7,15 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
-import { newestIndicators } from './profile.queries.js';
+import { isWarnedSince } from './profile.js';
+import { newestIndicators, regionNotes } from './profile.queries.js';
 import { isStepBelow, readRegion } from './region-override.js';
 import {
   askForEnd,
   confirmOverride,
   dropEndRequest,
   endOverride,
-  hasFavourableNote,
+  favourableNoteDay,
   insertOverride,
   lockOverride,
   openOverrides,
@@ -170,10 +171,12 @@ export class RegionOverrideService {
   ): Promise<{ isOneStep: boolean; hasNote: boolean }> {
     const { destination } = (await this.rulebooks.inForce(tx)).content;
     const figures = readRegion(await newestIndicators(tx, [country]), [], destination, today, region);
+    const dated = await favourableNoteDay(tx, noteId, country, region);
+    // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
+    const isRecent = dated !== undefined && dated >= addDays(from, -LOWERED.noteDays);
     return {
       isOneStep: figures.some((read) => read.code === LOWERED.dimension && isStepBelow(level, read.level)),
-      // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
-      hasNote: noteId !== null && (await hasFavourableNote(tx, noteId, country, region, addDays(from, -LOWERED.noteDays))),
+      hasNote: isRecent && !isWarnedSince(await regionNotes(tx, [country], dated), region, dated),
     };
   }
 

@@ -10,13 +10,16 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
 import pg from 'pg';
 import request from 'supertest';
+import type { QueryRunner } from 'typeorm';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
+import { LoweringsAgreedAnew1781600100100 } from '../migrations/1781600100100-lowerings-agreed-anew.js';
 import { MIGRATIONS } from '../migrations/index.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
+import { ProfileChangeService } from './profile-change.service.js';
 import { readProfile } from './profile.js';
 import type { RegionNote } from './profile.js';
 import { ProfileService } from './profile.service.js';
@@ -215,9 +218,9 @@ describe('over HTTP', () => {
     authorization: `Bearer ${await issuer.token(user)}`,
     'idempotency-key': randomUUID(),
   });
-  const post = async (path: string, body: object, user: Parameters<TestIssuer['token']>[0] = 'ana.analyst') =>
+  const post = async (path: string, body: object, user: Parameters<TestIssuer['token']>[0] = 'ana.analyst', country = 'MX') =>
     request(app.getHttpServer())
-      .post(`/api/countries/MX/${path}`)
+      .post(`/api/countries/${country}/${path}`)
       .set(await as(user))
       .send(body);
   const agree = (noteId: string) => post(`region-notes/${noteId}/confirmation`, {}, second);
@@ -611,6 +614,63 @@ describe('over HTTP', () => {
     };
     expect(await crisisAfter('confirmation', {})).toBeNull();
     expect(await crisisAfter('end', { reason: 'The report was wrong.' })).toBe('2026-01-02');
+  });
+
+  const inPH = async (path: string, body: object, user?: DemoUserName) => (await post(path, body, user, 'PH')).body;
+  const invented = { dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
+  /** Answers how the second analyst agrees. */
+  async function lowering(region: string) {
+    await inPH('indicators', {
+      ...{ indicator: 'ucdp-deaths', value: '5000', publisher: 'UCDP GED', edition: 'GED 26.1' },
+      ...{ referencePeriod: '2025', referenceEnd: '2025-12-31', licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
+    });
+    const { noteId } = await inPH('region-notes', { ...invented, region, outcome: 'favourable' });
+    await inPH(`region-notes/${String(noteId)}/confirmation`, {}, second);
+    const { overrideId } = await inPH('region-overrides', {
+      ...override('lower', 'high', { region, from: TODAY, source: 'invented' }),
+      noteId,
+    });
+    return () => inPH(`region-overrides/${String(overrideId)}/confirmation`, {}, second);
+  }
+
+  test.each([
+    ['PH-LAS', 'PH-14', { type: '/problems/lowering-outdated' }],
+    ['PH-07', 'PH-CEB', { type: '/problems/lowering-outdated' }],
+    ['PH-ILN', 'PH-ILS', { stands: true }],
+  ])('a lowering of %s is agreed to after a warning of %s only if it would count', async (region, warned, answer) => {
+    const confirm = await lowering(region);
+    await inPH('region-notes', { ...invented, region: warned, outcome: 'adverse' });
+    expect(await confirm()).toMatchObject(answer);
+  });
+
+  test('after the upgrade a running lowering to high waits for a second analyst, and the place has become worse', async () => {
+    const confirm = await lowering('PH-ALB');
+    await confirm();
+    const read = async () => {
+      const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['PH']));
+      const { dimensions, worseAt } = readProfile(profiles.get('PH')!, rules, TODAY, 'PH-ALB');
+      return { level: dimensions['D1'], worseAt };
+    };
+    const before = await read();
+    const owner = new pg.Pool({ connectionString: database.ownerUrl });
+    // The database has a clock of its own.
+    const upgradeOn = async (day: string) => {
+      const db = { query: (sql: string) => owner.query(sql.replace('now()', `'${day}T12:00Z'::timestamptz`)) };
+      await new LoweringsAgreedAnew1781600100100().up(db as unknown as QueryRunner);
+      const { rows } = await owner.query(
+        `SELECT country FROM country_profile WHERE may_hold_unconfirmed AND country IN ('CO', 'PH', 'PY') ORDER BY 1`,
+      );
+      return rows.map(({ country }) => country);
+    };
+    const marked = [await upgradeOn('2026-03-02'), await upgradeOn('2026-03-01')];
+    await owner.end();
+    expect(marked).toEqual([['PY'], ['PH', 'PY']]);
+    clock.advance({ minutes: 1 });
+    await app.get(ProfileChangeService).dropUnconfirmed();
+    const after = await read();
+    expect([before.level, after.level, after.worseAt === before.worseAt]).toEqual(['high', 'extreme', false]);
+    await confirm();
+    expect(await read()).toEqual({ ...after, level: 'high' });
   });
 
   test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {
