@@ -26,7 +26,7 @@ import {
 import { notIssuedBy } from './linked-kind.js';
 import { isHandedOver, linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
-import { isForAnotherPlace } from './another-place.js';
+import { isForAnotherPlan } from './another-plan.js';
 
 const MAX_DAYS_AHEAD = 90;
 const RIGHT = 'return.ask-evidence';
@@ -85,7 +85,7 @@ export class EvidenceRequestService {
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
       const asked = vault?.open(`request:${requestId}`, request.sealed);
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
-      if (asked !== undefined && isForAnotherPlace(hoped, asked, await currentFacts(tx, request.returnId)))
+      if (asked !== undefined && isForAnotherPlan(hoped, asked, await currentFacts(tx, request.returnId)))
         throw new Problem('request-outdated', 409, 'This was asked for another destination, way or escort than is planned now.');
       await refuseTellingOrigin(tx, request, asked?.persons ?? []);
       const expiresAt = linkEnd(request.dueOn, now);

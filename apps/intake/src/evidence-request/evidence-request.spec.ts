@@ -24,7 +24,7 @@ import { addReview } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { safeguards } from '../../test/standing.js';
-import { isForAnotherPlace } from './another-place.js';
+import { isForAnotherPlan } from './another-plan.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
 
@@ -535,7 +535,7 @@ test('a link brings no paper for an escort that is gone, or for a way that its i
 test('a link from before way and escort were sealed is held to its destination alone', () => {
   const asked = { email: '', persons: [], madeFor: { country: 'AL', region: null, transit: null } };
   const isOutdated = (destinationCountry: string) =>
-    isForAnotherPlace([{ kind: 'EV-35', outcome: 'favourable' }], asked, { destinationCountry, transitCountries: ['ME'] });
+    isForAnotherPlan([{ kind: 'EV-35', outcome: 'favourable' }], asked, { destinationCountry, transitCountries: ['ME'] });
   expect(['AL', 'NG'].map(isOutdated)).toEqual([false, true]);
 });
 

@@ -16,7 +16,7 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { FieldReading } from '../planned-return/field-reading.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
-import { isForAnotherPlace } from './another-place.js';
+import { isForAnotherPlan } from './another-plan.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import { currentFacts, findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
@@ -201,7 +201,7 @@ export class LinkedAnswerService {
         if (refusal !== null) throw new LinkOver(refusal);
         if (isHandedOver(request) && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
-        if (isForAnotherPlace(answered, sealed, await currentFacts(tx, standing.returnId))) throw new LinkOver('revoked');
+        if (isForAnotherPlan(answered, sealed, await currentFacts(tx, standing.returnId))) throw new LinkOver('revoked');
         const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);

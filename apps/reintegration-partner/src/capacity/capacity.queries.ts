@@ -35,7 +35,7 @@ const SERVICE = `SELECT s.partner_service_id AS "serviceId", s.code, p.organisat
 
 /**
  * So many are free on every day from now on, besides those that are held, which stay held.
- * @param mayBeOld the number may be older than a promise or a count by hand, and frees nothing that they took
+ * @param mayBeOld the number may be older than a promise or a count of single days, and frees nothing that they took
  */
 export async function setFree(tx: Tx, serviceId: string, free: number, from: string, at: Date, mayBeOld: boolean): Promise<void> {
   await tx.query(

@@ -30,8 +30,6 @@ export async function silencesAt(tx: Tx, followUp: FollowUpRow, now: Date): Prom
   };
 }
 
-const unheard = (caseRef: string): string => `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
-
 /**
  * Danger and a no are heard out of turn, but once: an old no would end the visits that she has wanted again since. Only the hour at which
  * she was reached tells a repeat from news. As the system: another partner may have taken over.
@@ -39,17 +37,18 @@ const unheard = (caseRef: string): string => `This report has alerted nobody: te
 export async function refuseRepeat(tx: Tx, caseRef: string, by: string, dto: FollowUpReportDto): Promise<void> {
   if (typeof dto.happenedAt !== 'string' || wasNotReached(dto) || !(tellsOfDanger(dto) || dto.wish === 'stop')) return;
   const about = await sameReport(tx, caseRef, by, dto);
-  if (about !== undefined) throw new Problem('already-reported', 409, `The same is on record for this hour. ${unheard(caseRef)}`, about);
+  if (about !== undefined)
+    throw new Problem('already-reported', 409, 'The same was heard before, for this hour: report only what is new.', about);
 }
 
 /** Why a report does not count for this visit; null: it does. */
 export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, last }: Silences, now: Date): Error | null {
   if (own !== null && !wasNotReached(dto)) return misdated(dto, last ?? own, now);
   const { caseRef, partnerId, state } = followUp;
+  const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
   const about = { caseRef, partnerId };
-  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard(caseRef)}`, about);
-  if (state === 'stopped')
-    return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard(caseRef)}`, about);
+  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
+  if (state === 'stopped') return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
   const from = reportableFrom(followUp);
   if (now < from) return new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() });
   return misdated(dto, last !== null && last > from ? last : from, now);

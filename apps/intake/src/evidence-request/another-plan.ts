@@ -6,7 +6,7 @@ import type { SealedRequest } from './request-status.js';
 const NOWHERE = 'ZZ';
 
 /** Nothing tells the issuer that destination, way or escort have changed: what speaks for the return is asked anew. A danger is heard. */
-export function isForAnotherPlace(
+export function isForAnotherPlan(
   records: readonly { readonly kind: string; readonly outcome: string }[],
   { madeFor: asked }: SealedRequest,
   facts: Facts,
