@@ -627,7 +627,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByRole('button', { name: 'Met earlier?' }).click();
     await hour.press('1');
     await safe.click();
-    await page.getByRole('button', { name: 'Nobody came' }).click();
+    await Promise.all([page.waitForResponse('**/arrival'), page.getByRole('button', { name: 'Nobody came' }).click()]);
     await hour.waitFor({ state: 'detached' });
     expect(await rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
 
