@@ -78,6 +78,7 @@ async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, cal
   const known = (patch.persons ?? []).map((input) => ({ input, personRef: personOnFile(file.persons, input)?.personRef ?? '' }));
   const sent = referredEvidence(patch.evidence, known).evidence;
   const sayings = new Set(sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && validFrom < today).map(sayingOf));
+  if (sayings.size === 0) return [];
   const alike = new Map(file.evidence.filter((kept) => sayings.has(sayingOf(kept))).map((kept) => [kept.evidenceId, sayingOf(kept)]));
   if (alike.size === 0) return [];
   const onFile = (await sealedSources(tx, returnId, [...alike.keys()], caller)).map(({ evidenceId, issuer, document }) => ({
