@@ -1,5 +1,5 @@
 import type { Facts } from '@safeguard/contracts';
-import { isForEscort, isForPlace, madeForNow } from '../planned-return/made-for-place.js';
+import { isForPlace, madeForNow } from '../planned-return/made-for-place.js';
 import type { SealedRequest } from './request-status.js';
 
 /** Left to users by ISO 3166: no country has it. */
@@ -24,5 +24,5 @@ export function isForAnotherPlan(
     // It may be said after the answer too, and would rest on this asylum record.
     responsibleStateTransfer: 'yes',
   } as const;
-  return !records.map((record) => ({ ...record, madeFor })).every((paper) => isForPlace(paper, planned) && isForEscort(paper, planned));
+  return !records.every((record) => isForPlace({ ...record, madeFor }, planned));
 }

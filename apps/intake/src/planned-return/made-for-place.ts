@@ -41,27 +41,24 @@ export const madeForNow = (facts: Facts): MadeFor & { readonly transit: readonly
   escort: stated(facts.escortType),
 });
 
-/** Whether a record counts where the return leads now. A danger that was found counts everywhere. */
+/** Whether a record counts where the return leads now, by its way and escort. A danger that was found counts everywhere. */
 export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
   // An asylum record is about a country where it shows that this one takes the claim over (F-LP-16).
   const isOfCountry = OF_A_COUNTRY.includes(kind) || (kind === 'EV-09' && facts.responsibleStateTransfer === 'yes');
   if (outcome === 'adverse' || madeFor === undefined || !isOfCountry) return true;
-  const { country, region, transit } = madeForNow(facts);
+  const { country, region, transit, escort } = madeForNow(facts);
   if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
   if (isElsewhere && OF_A_REGION.includes(kind)) return false;
   const wasKnown = (through: string): boolean => madeFor.transit?.includes(through) ?? false;
   // She may have fled from there: that is for an assessor to say, not for the officer who books.
   if (kind === 'EV-01') return ownCountriesPassed(facts).every(wasKnown);
-  return !OF_A_JOURNEY.includes(kind) || transit.every(wasKnown);
+  return !OF_A_JOURNEY.includes(kind) || (transit.every(wasKnown) && isAsCaring(escort, stated(madeFor.escort)));
 }
 
 /** Who may travel with a nurse may not be able to without. */
-export function isForEscort({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
-  const [then, now] = [stated(madeFor?.escort), stated(facts.escortType)];
-  if (!OF_A_JOURNEY.includes(kind) || outcome === 'adverse' || then === null || now === null) return true;
-  return CARING_ESCORTS.indexOf(now) >= CARING_ESCORTS.indexOf(then);
-}
+const isAsCaring = (now: string | null | undefined, then: string | null): boolean =>
+  now == null || then === null || CARING_ESCORTS.indexOf(now) >= CARING_ESCORTS.indexOf(then);
 
 /**
  * A paper on the journey is good for its date only (domain reference 4.2): for a window that lies within the one it was made for. One made
@@ -75,4 +72,4 @@ const isForWindow = ({ kind, outcome, plannedFor }: Made, window: TravelWindow |
 
 /** Whether a record on file counts for the days, the place and the escort of the return as it is planned now. */
 export const isForPlan = (record: Made, window: TravelWindow | null, facts: Facts): boolean =>
-  isForWindow(record, window) && isForPlace(record, facts) && isForEscort(record, facts);
+  isForWindow(record, window) && isForPlace(record, facts);
