@@ -46,6 +46,15 @@ test('a sweep takes as many rows of a backlog as it asks for, the oldest', async
   expect((await takeExpired(source, 10, 1_000)).map(({ outboxId }) => outboxId).sort()).toEqual(ids.slice(0, 10));
 });
 
+test('a sweep passes over the rows that another replica is taking, and does not wait for it', async () => {
+  const other = await new DataSource({ type: 'postgres', url: database.ownerUrl, extra: { max: 1 } }).initialize();
+  await source.query(`SET lock_timeout = '1s'`);
+  await other.query('BEGIN');
+  await takeExpired(other, 10, 1_000);
+  const taken = await takeExpired(source, 10, 1_000).finally(() => other.destroy());
+  expect(taken.map(({ outboxId }) => outboxId).sort()).toEqual(ids.slice(10, 20));
+});
+
 test('a sweep reads no row whose lease runs', async () => {
   await source.query(`UPDATE outbox SET leased_until = now() + interval '1 hour'`);
   await source.query('SELECT FROM outbox WHERE leased_until < now()'); // what the update left behind is forgotten

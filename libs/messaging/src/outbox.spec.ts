@@ -209,6 +209,16 @@ test('a lease is extended while the broker has not confirmed: nobody else sends 
   expect(arrivals(message.caseRef)).toBe(1);
 });
 
+test('a confirm that does not come is given up at its deadline, before the connection is', async () => {
+  await until(() => isReady(first));
+  proxy.freeze();
+  const hint = { exchange: LIVE_EXCHANGE, routingKey: 'hint', type: 'hint', headers: {}, mandatory: false };
+  const outcomes = await first.app.get(Publisher).publish([{ ...hint, messageId: newId(), content: Buffer.from('{}') }]);
+  const isConnected = isReady(first);
+  proxy.thaw();
+  expect({ outcomes, isConnected }).toEqual({ outcomes: ['lost'], isConnected: true });
+});
+
 test('a broker that says nothing is not taken for one that has room, nor waited for', async () => {
   const queues = first.app.get(QueueDepth);
   for (const queue of SERVICES_OF_THE_MESH.map(eventsQueue)) await probe.channel.purgeQueue(queue);

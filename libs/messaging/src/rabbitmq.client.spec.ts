@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf, RiskReviewStandingQuestion, StandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
@@ -22,13 +23,7 @@ beforeAll(async () => {
     testDatabase('intake', [TestTables1700000000000 as never]),
     testDatabase('country-risk', [TestTables1700000000000 as never]),
   ]);
-  risk = await serviceUnderTest({
-    service: 'country-risk',
-    amqpUrl: vhost.url,
-    databaseUrl: databases[1]?.ownerUrl ?? '',
-    controllers: [CountryRiskConsumer],
-    consuming: true,
-  });
+  risk = await startRisk();
   intake = await serviceUnderTest({ service: 'intake', amqpUrl: proxy.url, databaseUrl: databases[0]?.ownerUrl ?? '' });
   probe = await Probe.open(vhost.url);
   await until(() => ask(1_000).catch(() => undefined));
@@ -43,6 +38,14 @@ afterAll(async () => {
   await vhost.remove();
 });
 
+const startRisk = (): Promise<ServiceUnderTest> =>
+  serviceUnderTest({
+    service: 'country-risk',
+    amqpUrl: vhost.url,
+    databaseUrl: databases[1]?.ownerUrl ?? '',
+    controllers: [CountryRiskConsumer],
+    consuming: true,
+  });
 const question = (revision = 1): RiskReviewStandingQuestion =>
   messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision, reviewId: newId() });
 const ask = (timeoutMs = 2_000): Promise<StandingAnswer> => intake.app.get(RabbitMqClient).ask(question(), StandingAnswer, { timeoutMs });
@@ -53,7 +56,7 @@ const reasonOf = async (answer: Promise<unknown>): Promise<string> => {
 
 test('many questions at once get each their own answer', async () => {
   risk.script.question = async (asked) => {
-    await new Promise((resolve) => setTimeout(resolve, asked.revision % 7));
+    await delay(asked.revision % 7);
     return { stands: asked.revision % 2 === 0, reasons: [`revision-${String(asked.revision)}`] };
   };
   const client = intake.app.get(RabbitMqClient);
@@ -88,13 +91,23 @@ test('a question waits no longer in the queue than somebody waits for it', async
   await risk.app.close();
   expect(await reasonOf(ask(200))).toBe('timeout');
   await until(async () => (await probe.depth('country-risk.requests')) === 0); // expired, not answered tomorrow
-  risk = await serviceUnderTest({
-    service: 'country-risk',
-    amqpUrl: vhost.url,
-    databaseUrl: databases[1]?.ownerUrl ?? '',
-    controllers: [CountryRiskConsumer],
-    consuming: true,
-  });
+  risk = await startRisk();
+});
+
+test('a service takes sixteen questions at a time, answers those before it stops, and leaves the rest to the next', async () => {
+  const inHand: (() => void)[] = [];
+  risk.script.question = async () => {
+    await new Promise<void>((resolve) => inHand.push(resolve));
+    return { stands: false, reasons: ['in-hand'] };
+  };
+  const answers = Promise.all(Array.from({ length: 20 }, () => ask(20_000)));
+  await until(async () => inHand.length === 16 && (await probe.depth('country-risk.requests')) === 4);
+  const stopped = risk.app.close();
+  await Promise.race([stopped, delay(300)]);
+  for (const answer of inHand) answer();
+  await stopped;
+  risk = await startRisk();
+  expect((await answers).filter(({ reasons }) => reasons.includes('in-hand'))).toHaveLength(16);
 });
 
 test('nobody takes the question: known at once, not after the deadline', async () => {

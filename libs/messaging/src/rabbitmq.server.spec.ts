@@ -17,14 +17,15 @@ import {
   RiskReviewStandingQuestion,
   StandingAnswer,
 } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { currentTrace, newId, Problem } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
-import { from, map, Observable, throwError, timer } from 'rxjs';
+import { concat, from, map, Observable, throwError, timer } from 'rxjs';
 import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
-import { DeliveryContext, RabbitMqClient } from './index.js';
+import { DeliveryContext, EVENTS_EXCHANGE, Outbox, RabbitMqClient } from './index.js';
 import type { Received } from './index.js';
 
 let vhost: TestVhost;
@@ -88,32 +89,18 @@ class Consumer {
     return act.onSubmitted(batch);
   }
 
-  @EventPattern<string>(ReturnRevised.type) onRevised(): Observable<number> {
-    return timer(80).pipe(
-      map((value) => {
-        log.push('observable ended');
-        return value;
-      }),
+  @EventPattern<string>(ReturnWithdrawn.type) onWithdrawn(): Observable<number> {
+    return concat(
+      timer(0),
+      timer(20),
+      throwError(() => new Error('from an observable')),
     );
   }
 
-  @EventPattern<string>(ReturnWithdrawn.type) onWithdrawn(): Observable<never> {
-    return throwError(() => new Error('from an observable'));
-  }
-
-  @EventPattern<string>(ReturnClosed.type) onClosed(): void {
-    return undefined;
-  }
-
-  @EventPattern<string>(ReturnReopened.type) onReopened(): void {
-    return undefined;
-  }
-
-  @EventPattern<string>(ReturnDeparted.type) onDeparted(): void {
-    return undefined;
-  }
-
-  @EventPattern<string[]>([ReturnErased.type, FollowUpRecorded.type, ConcernRaised.type]) onOthers(): void {
+  @EventPattern<string[]>(
+    [ReturnRevised, ReturnClosed, ReturnReopened, ReturnDeparted, ReturnErased, FollowUpRecorded, ConcernRaised].map(({ type }) => type),
+  )
+  onOthers(): void {
     return undefined;
   }
 
@@ -172,13 +159,25 @@ test('guards, interceptors, pipes and the context of Nest work on handlers', asy
   expect(log).toEqual(['guard rpc', 'interceptor before', 'pipe 1', 'handler country-risk.events return.submitted 1', 'interceptor after']);
 });
 
-test('an observable is awaited before its message is settled', async () => {
-  await probe.sendEvent(messageOf(ReturnRevised, submitted()));
-  await until(async () => (await probe.depth('country-risk.events')) === 0);
-  await until(() => log.includes('observable ended'));
+test('what a handler sends continues the trace of the message about the same case', async () => {
+  const sent = await probe.tap(EVENTS_EXCHANGE, ReturnRevised.type);
+  act.onSubmitted = (batch) => {
+    const next = batch.map(({ data }) => messageOf(ReturnRevised, data));
+    return risk.app.get(Transactions).run(SYSTEM, (tx) => risk.app.get(Outbox).add(tx, next));
+  };
+  const traceparentOf = (caseRef: string): string => `00-${caseRef.replaceAll('-', '')}`;
+  const messages = Array.from({ length: 20 }, () => submitted());
+  await Promise.all(
+    messages.map((message) =>
+      probe.sendEvent(message, { headers: { traceparent: `${traceparentOf(message.caseRef)}-00f067aa0ba902b7-01` } }),
+    ),
+  );
+  await until(() => sent.length >= messages.length);
+  for (const { headers } of sent.map(({ properties }) => properties))
+    expect(headers?.['traceparent']).toMatch(traceparentOf(String(headers?.['cloudEvents:subject'])));
 });
 
-test('an observable that fails is a failed message, with its cause', async () => {
+test('an observable is awaited to its end: one that fails after its first value is a failed message, with its cause', async () => {
   await probe.sendEvent(messageOf(ReturnWithdrawn, { ...about, by: 'person' }));
   expect(await deadLetter()).toEqual({ reason: 'retries-exhausted', error: 'Error: from an observable' });
 });
