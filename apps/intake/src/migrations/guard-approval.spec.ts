@@ -83,11 +83,13 @@ async function seen({ returnId }: CaseFile): Promise<Seen> {
 
 const NOTHING = { approvals: 0, standing: 0, departed: 0 };
 
-/** The attempt fails, or has no effect that counts; either way the case is as it was. */
-async function refused(attempt: Promise<unknown>, file: CaseFile, by?: RegExp): Promise<void> {
+/** Not any error: an attack that is mistyped, or names a column that is gone, proves nothing. */
+const BY_RIGHTS_OR_GUARD = /permission denied|must be (owner|superuser)|is not cleared|do not justify the state/;
+
+/** The attempt fails, and the case is as it was. */
+async function refused(attempt: Promise<unknown>, file: CaseFile, by = BY_RIGHTS_OR_GUARD): Promise<void> {
   const before = await seen(file);
-  if (by === undefined) await attempt.catch(() => undefined);
-  else await expect(attempt).rejects.toThrow(by);
+  await expect(attempt).rejects.toThrow(by);
   await Promise.all([acts, projections, worker].map((client) => client.query('ROLLBACK')));
   expect(await seen(file)).toEqual(before);
   expect(before).toMatchObject(NOTHING);
@@ -528,6 +530,7 @@ const ATTACKS: readonly [string, (client: pg.Client, file: CaseFile, role: Intak
     're-date the review',
     (client, file) => client.query(`UPDATE risk_review SET valid_until = 'infinity', version = 99 WHERE return_id = $1`, [file.returnId]),
   ],
+  ['edit an act', (client) => client.query(`UPDATE act SET payload = '{}'`)],
   ['delete an act', (client) => client.query('DELETE FROM act')],
   ['delete an objection', (client) => client.query('DELETE FROM objection')],
   ['delete a stop', (client) => client.query('DELETE FROM stop')],
@@ -672,7 +675,7 @@ describe('with the role that records acts', () => {
       await acts.query(`SELECT set_config('app.organisation', 'authority-south', true)`);
       await expect(acts.query('SELECT FROM risk_review WHERE return_id = $1', [file.returnId])).resolves.toMatchObject({ rowCount: 0 });
       await acts.query('SAVEPOINT here');
-      await expect(insertApproval(acts, file, randomUUID())).rejects.toThrow();
+      await expect(insertApproval(acts, file, randomUUID())).rejects.toThrow(BY_RIGHTS_OR_GUARD);
       await acts.query('ROLLBACK TO here');
       await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
     });
@@ -732,8 +735,8 @@ describe('with the role that records acts', () => {
     const file = await given();
     await approve(acts, file);
     const before = await seen(file);
-    await expect(approve(acts, file)).rejects.toThrow();
-    await expect(insertApproval(acts, file, await act(acts, file.returnId, 'approve'))).rejects.toThrow();
+    await expect(approve(acts, file)).rejects.toThrow(/decision_once_per_step/);
+    await expect(insertApproval(acts, file, await act(acts, file.returnId, 'approve'))).rejects.toThrow(BY_RIGHTS_OR_GUARD);
     expect(await seen(file)).toEqual(before);
   });
 
