@@ -3,7 +3,7 @@ import { APP_INTERCEPTOR } from '@nestjs/core';
 import type { DynamicModule } from '@nestjs/common';
 import { AuditLogModule } from '@safeguard/audit';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
-import { PersistenceModule } from '@safeguard/persistence';
+import { DIGEST_KEYING, keyedBy, PersistenceModule } from '@safeguard/persistence';
 import { Seal } from '@safeguard/platform';
 import { AccountController } from './account/account.controller.js';
 import { Accounts } from './account/accounts.service.js';
@@ -54,6 +54,8 @@ export class IssuerModule {
       providers: [
         { provide: IssuerConfig, useValue: config },
         { provide: Seal, useFactory: () => sealOf(config) },
+        // A dump may show all of an invitation but the address.
+        { provide: DIGEST_KEYING, inject: [Seal], useFactory: keyedBy },
         Accounts,
         ActingAccount,
         { provide: APP_INTERCEPTOR, useClass: LivingAccount },

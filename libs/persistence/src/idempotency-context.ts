@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { createHmac } from 'node:crypto';
 
 /** Seals what is remembered, in a service whose answers hold secrets: a dump of the database must not show them. */
 export interface AnswerSeal {
@@ -8,9 +9,13 @@ export interface AnswerSeal {
 /** Where a service provides its `AnswerSeal`; all its answers are sealed, so that none is forgotten. */
 export const ANSWER_SEAL = Symbol('ANSWER_SEAL');
 
-/** Keys the digest of a request, in a service whose requests hold secrets: a plain one confirms a guess. The key must never change. */
-export type DigestKeying = (digest: string) => string;
+/** Keys the digest of a request, in a service whose requests hold secrets: a plain one confirms a guess. By every key, the newest first. */
+export type DigestKeying = (digest: string) => readonly string[];
 export const DIGEST_KEYING = Symbol('DIGEST_KEYING');
+
+export function keyedBy(source: { keysFor(purpose: 'requests'): readonly Uint8Array[] }): DigestKeying {
+  return (digest) => source.keysFor('requests').map((key) => createHmac('sha256', key).update(digest).digest('hex'));
+}
 
 /** The Idempotency-Key of the request being handled. */
 export interface PendingIdempotency {
@@ -19,8 +24,8 @@ export interface PendingIdempotency {
   readonly key: string;
   /** Over method, path and body: the same key with another request is an error of the client. */
   readonly digest: string;
-  /** The same without a key, only to know again what an earlier version remembered. */
-  readonly plainDigest: string;
+  /** The same by every key and by none, to know again what was remembered under an older key or by an earlier version. */
+  readonly knownAs: readonly string[];
   readonly seal: AnswerSeal | undefined;
   remembered: boolean;
 }

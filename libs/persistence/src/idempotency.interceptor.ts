@@ -52,7 +52,7 @@ export class IdempotencyInterceptor implements NestInterceptor {
       ),
     );
     if (row === undefined) return undefined;
-    if (row.request_digest !== pending.digest && row.request_digest !== pending.plainDigest) {
+    if (!pending.knownAs.includes(row.request_digest)) {
       throw new Problem('idempotency-key-reused', 409, 'This Idempotency-Key was used for another request.');
     }
     return { answer: openedAnswer(pending, row.answer) };
@@ -81,8 +81,9 @@ function pendingOf(request: WriteRequest, seal: AnswerSeal | undefined, keyed: D
     .update(`${request.method} ${request.originalUrl}\n`)
     .update(JSON.stringify([request.headers['if-match'] ?? null, request.body ?? null]))
     .digest('hex');
-  const digest = keyed?.(plainDigest) ?? plainDigest;
-  return { organisation: caller.organisation, userId: caller.userId, key, digest, plainDigest, seal, remembered: false };
+  const knownAs = [...(keyed?.(plainDigest) ?? []), plainDigest];
+  const [digest = plainDigest] = knownAs;
+  return { organisation: caller.organisation, userId: caller.userId, key, digest, knownAs, seal, remembered: false };
 }
 
 /** Marks a write handler: it needs an Idempotency-Key, answers a repetition with the first answer, and refuses another body. */

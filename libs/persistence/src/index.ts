@@ -6,7 +6,7 @@ export * from './changes.js';
 export { answerKey, rememberAnswers } from './batched-answers.js';
 export type { AnswerKey } from './batched-answers.js';
 export * from './cursor.js';
-export { ANSWER_SEAL, DIGEST_KEYING, IDEMPOTENCY_TABLE_SQL } from './idempotency-context.js';
+export { ANSWER_SEAL, DIGEST_KEYING, IDEMPOTENCY_TABLE_SQL, keyedBy } from './idempotency-context.js';
 export * from './idempotency.interceptor.js';
 export { forgetAnswers } from './idempotency-purge.js';
 export * from './idempotency-rows.js';

@@ -88,8 +88,8 @@ export async function isOnOtherSide(tx: Tx, returnId: string, step: SigningStep,
 /** What was answered for one return of a request of many, if an earlier try of the same request got that far. */
 export async function answeredItem<T>(tx: Tx, item: AnswerKey): Promise<T | undefined> {
   const rows = await tx.query<{ answer: T }[]>(
-    'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest IN ($4, $5)',
-    [item.organisation, item.userId, item.key, item.digest, item.plainDigest],
+    'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest = ANY ($4)',
+    [item.organisation, item.userId, item.key, item.knownAs],
   );
   return rows[0]?.answer;
 }

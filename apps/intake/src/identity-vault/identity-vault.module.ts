@@ -10,7 +10,7 @@ import { IdentityVault } from './identity-vault.service.js';
     {
       provide: DIGEST_KEYING,
       inject: [IdentityVault],
-      useFactory: (vault: IdentityVault) => (digest: string) => vault.keyedDigests('requests')(digest),
+      useFactory: (vault: IdentityVault) => (digest: string) => [vault.keyedDigests('requests')(digest)],
     },
   ],
   exports: [IdentityVault, DIGEST_KEYING],

@@ -1,6 +1,6 @@
 import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
 import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { IssuerWorld } from '../../test/issuer-world.js';
@@ -380,6 +380,22 @@ describe('an invitation', () => {
       await world.invite(dto, by);
     },
   );
+
+  test('a dump confirms no guess at the address, and a repetition is known under a new key too', async () => {
+    const invite = (dto: object) => world.ask('olga.officer', 'POST', '/api/invitations', dto, 'guessed');
+    const first = await invite(LAWYER);
+    const guess = createHash('sha256')
+      .update(`POST /api/invitations\n${JSON.stringify([null, LAWYER])}`)
+      .digest('hex');
+    expect(await world.rows(`SELECT request_digest = '${guess}' AS hit FROM idempotency_key WHERE key = 'guessed'`)).toEqual([
+      { hit: false },
+    ]);
+    const file = join(world.issuer.folder, 'issuer.key');
+    await writeFile(file, `${randomBytes(32).toString('base64')}\n${await readFile(file, 'utf8')}`);
+    await world.issuer.restart(world.settings);
+    expect(await invite(LAWYER)).toEqual(first);
+    expect((await invite({ ...LAWYER, email: 'other@ngo.example' })).status).toBe(409);
+  });
 
   test('after the loss of the key, what the manual says lets people in anew, and old accounts are found and ended', async () => {
     const { device } = await world.accept(await world.link());
