@@ -5,7 +5,7 @@ import { AuditLogModule } from '@safeguard/audit';
 import { AttentionRaised } from '@safeguard/contracts';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { erasedAmong, ErasedCases, ErasedCasesConsumer, MessagingModule } from '@safeguard/messaging';
-import { ANSWER_SEAL, PersistenceModule } from '@safeguard/persistence';
+import { ANSWER_SEAL, DIGEST_KEYING, keyedBy, PersistenceModule } from '@safeguard/persistence';
 import { AlertConsumer } from './alert/alert.consumer.js';
 import { AlertController } from './alert/alert.controller.js';
 import { AlertTelling } from './alert/alert-telling.service.js';
@@ -55,6 +55,7 @@ import { DueWorker } from './timer/due.worker.js';
 import { UnsubscribeController } from './unsubscribe/unsubscribe.controller.js';
 import { UnsubscribeService } from './unsubscribe/unsubscribe.service.js';
 import { WebhookController } from './webhook/webhook.controller.js';
+import { WebhookAddresses } from './webhook/webhook-addresses.service.js';
 import { WebhookSecrets } from './webhook/webhook-secrets.service.js';
 import { WebhookState } from './webhook/webhook-state.service.js';
 import { WebhookService } from './webhook/webhook.service.js';
@@ -129,7 +130,9 @@ export class NotificationModule {
         SecretBox,
         // Secrets of webhooks and addresses of calendars are answered once, and remembered for repetitions.
         { provide: ANSWER_SEAL, useExisting: SecretBox },
+        { provide: DIGEST_KEYING, inject: [SecretBox], useFactory: keyedBy },
         UnsubscribeService,
+        WebhookAddresses,
         WebhookSecrets,
         WebhookService,
         WebhookState,

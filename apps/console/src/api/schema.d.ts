@@ -17886,7 +17886,7 @@ export interface components {
         WebhookView: {
             /** Format: uuid */
             webhookId: string;
-            url: string;
+            url: string | null;
             /** @enum {string} */
             state: "active" | "disabled";
             /** @enum {string|null} */

@@ -36,12 +36,14 @@ function OneWebhook({ webhook: { webhookId, url, state, disabledReason } }: { re
   const activate = api.useMutation('post', '/api/webhooks/{id}/activation');
   const remove = api.useMutation('delete', '/api/webhooks/{id}');
   const error = renew.error ?? test.error ?? activate.error ?? remove.error;
+  const name = url ?? webhookId;
   return (
-    <Paper withBorder p="md" component="section" aria-label={url}>
+    <Paper withBorder p="md" component="section" aria-label={name}>
       <Stack>
         <Text fw={600} dir="ltr" style={{ overflowWrap: 'anywhere' }}>
-          {url}
+          {name}
         </Text>
+        {url === null && <Alert color="red">{t('url-lost')}</Alert>}
         {state === 'disabled' && (
           <Alert color="red" title={t('off')}>
             <Stack gap="xs">
@@ -61,14 +63,14 @@ function OneWebhook({ webhook: { webhookId, url, state, disabledReason } }: { re
         </Button>
         <SureButton
           label={t('renew')}
-          about={url}
+          about={name}
           consequence={t('renew-sure')}
           isSending={renew.isPending}
           act={() => renew.mutate({ params })}
         />
         <SureButton
           label={t('remove')}
-          about={url}
+          about={name}
           consequence={t('remove-sure')}
           isSending={remove.isPending}
           act={() => remove.mutate({ params })}

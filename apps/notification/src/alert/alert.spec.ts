@@ -746,8 +746,11 @@ describe('8.4 a partner that is kept from a case', () => {
       const named = await service.call(who, 'post', '/api/subscriptions/duty', { role, contacts: [{ channel: 'email', address }] });
       expect(named.status).toBe(200);
     };
-    const waiting = (address: string) =>
-      service.rows(`SELECT DISTINCT content ->> 'caseRef' AS ref FROM delivery WHERE state = 'pending' AND address = $1`, [address]);
+    const waiting = (to: string) =>
+      service.rows(
+        `SELECT DISTINCT content ->> 'caseRef' AS ref FROM delivery WHERE state = 'pending' AND $1 IN (address, webhook_id::text)`,
+        [to],
+      );
     async function called(): Promise<void> {
       service.mail.refusing = 451;
       await onDuty(partner, toPartner.role, 'night@named.example');
@@ -812,9 +815,9 @@ describe('8.4 a partner that is kept from a case', () => {
         await service.call(partner, 'post', '/api/subscriptions', { channel: 'webhook', webhookId });
         await service.send(about(caseRef), about(other));
         await service.due();
-        expect(await waiting(receiver.url)).toHaveLength(2);
+        expect(await waiting(webhookId)).toHaveLength(2);
         await barred();
-        expect(await waiting(receiver.url)).toEqual([{ ref: other }]);
+        expect(await waiting(webhookId)).toEqual([{ ref: other }]);
       } finally {
         await receiver.stop();
       }

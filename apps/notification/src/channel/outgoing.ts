@@ -11,6 +11,7 @@ export interface Outgoing {
   /** Stable over attempts, so that what is received twice is one to whoever compares ids. */
   readonly deliveryId: string;
   readonly channel: PushChannel;
+  /** Empty of a webhook and of a letter. */
   readonly address: string;
   readonly subscriptionId: string | null;
   readonly webhookId: string | null;

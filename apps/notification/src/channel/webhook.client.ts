@@ -5,6 +5,7 @@ import { Webhook } from 'standardwebhooks';
 import { isIP } from 'node:net';
 import { NotificationConfig } from '../notification.config.js';
 import type { Notice } from '../text/notice.js';
+import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 import { WebhookSecrets } from '../webhook/webhook-secrets.service.js';
 import { boundedPost } from './bounded-post.client.js';
 import type { Outgoing } from './outgoing.js';
@@ -28,6 +29,7 @@ export class WebhookClient implements OnApplicationShutdown {
   private readonly named: ReadonlySet<string>;
 
   constructor(
+    private readonly addresses: WebhookAddresses,
     private readonly secrets: WebhookSecrets,
     private readonly clock: Clock,
     config: NotificationConfig,
@@ -47,8 +49,10 @@ export class WebhookClient implements OnApplicationShutdown {
     return isLocalName || (isIP(host) !== 0 && !isPublicAddress(host)) ? 'must be on the public Internet' : null;
   }
 
-  async send({ deliveryId, address, webhookId, content, createdAt }: Outgoing): Promise<void> {
+  async send({ deliveryId, webhookId, content, createdAt }: Outgoing): Promise<void> {
     if (content.kind === 'digest' || webhookId === null) throw new SendFailure('not-sent', { of: 'address' });
+    const address = await this.addresses.toSendTo(webhookId);
+    if (address === undefined) throw new SendFailure('not-sent', { of: 'address' });
     if (this.objectionTo(address) !== null) throw new SendFailure('not-public', { of: 'host' });
     const body = JSON.stringify(payloadOf(content, createdAt));
     const at = this.clock.now();

@@ -97,11 +97,10 @@ export class DeliveryService {
   }
 
   /** Answers with the id of the delivery. */
-  async writeTest(tx: Tx, webhook: { readonly webhookId: string; readonly url: string }, notice: Notice, at: Date): Promise<string> {
+  async writeTest(tx: Tx, webhookId: string, notice: Notice, at: Date): Promise<string> {
     const deliveryId = newId();
-    const { webhookId, url } = webhook;
     const row = { deliveryId, subscriptionId: null, webhookId, recipient: `webhook:${webhookId}`, occasion: `test:${deliveryId}` };
-    const how = { channel: 'webhook', lane: laneOf('webhook', webhookId), address: url, language: 'en', timeZone: 'UTC' } as const;
+    const how = { channel: 'webhook', lane: laneOf('webhook', webhookId), address: '', language: 'en', timeZone: 'UTC' } as const;
     const content = { ...notice, occurredAt: at.toISOString(), version: null };
     await this.insert(tx, [{ ...row, ...how, content, state: 'pending', attemptAt: at }], at);
     return deliveryId;
@@ -148,7 +147,7 @@ const withoutCase = (notice: Notice): Notice => ({ ...notice, caseRef: null, cou
 
 function writeOf({ occasion, notice }: Occasion, subscription: Occasion['to'][number], at: Date): DeliveryWrite[] {
   const { subscriptionId, channel, address, webhookId, language, timeZone, isAway = false } = subscription;
-  if (channel === 'in-app' || address === null) return [];
+  if (channel === 'in-app') return [];
   const timing = timingOf(notice, at, subscription);
   return [
     {
@@ -159,7 +158,7 @@ function writeOf({ occasion, notice }: Occasion, subscription: Occasion['to'][nu
       occasion,
       channel,
       lane: laneOf(channel, webhookId),
-      address,
+      address: address ?? '',
       language,
       timeZone,
       content: isAway ? withoutCase(notice) : notice,

@@ -33,6 +33,7 @@ import { PartnersOut1781000600000 } from './1781000600000-partners-out.js';
 import { Leavers1781000600100 } from './1781000600100-leavers.js';
 import { OpenByIndex1781000700000 } from './1781000700000-open-by-index.js';
 import { NoPlaceInAlerts1781500210000 } from './1781500210000-no-place-in-alerts.js';
+import { SealedAddresses1781700300000 } from './1781700300000-sealed-addresses.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -75,4 +76,5 @@ export const MIGRATIONS: MigrationClass[] = [
   Leavers1781000600100,
   OpenByIndex1781000700000,
   NoPlaceInAlerts1781500210000,
+  SealedAddresses1781700300000,
 ];

@@ -9,6 +9,7 @@ const TAG_BYTES = 16;
 interface Keys {
   readonly seal: Buffer;
   readonly sign: Buffer;
+  readonly requests: Buffer;
 }
 
 const derived = (key: string, purpose: keyof Keys): Buffer =>
@@ -46,6 +47,10 @@ export class SecretBox {
     throw new Error('a sealed secret opens with none of NOTIFICATION_KEYS');
   }
 
+  keysFor(purpose: 'requests'): Buffer[] {
+    return this.keys.map((keys) => keys[purpose]);
+  }
+
   /** `id` with a signature over it, safe in a path. */
   token(purpose: 'unsubscribe' | 'calendar', id: string): string {
     return `${id}.${mac(this.keys[0], purpose, id).toString('base64url')}`;
@@ -65,6 +70,6 @@ export class SecretBox {
   }
 }
 
-const keysOf = (key: string): Keys => ({ seal: derived(key, 'seal'), sign: derived(key, 'sign') });
+const keysOf = (key: string): Keys => ({ seal: derived(key, 'seal'), sign: derived(key, 'sign'), requests: derived(key, 'requests') });
 
 const mac = ({ sign }: Keys, purpose: string, id: string): Buffer => createHmac('sha256', sign).update(`${purpose}:${id}`).digest();

@@ -11,7 +11,7 @@ export type SubscriptionRow = Subscription & {
 };
 
 const SELECT = `SELECT s.subscription_id AS "subscriptionId", s.user_id AS "userId", s.organisation, coalesce(p.roles, '{}') AS roles, s.topics, s.states,
-    s.min_severity AS "minSeverity", s.country, s.for_organisation AS "forOrganisation", s.channel, coalesce(s.address, w.url) AS address,
+    s.min_severity AS "minSeverity", s.country, s.for_organisation AS "forOrganisation", s.channel, s.address,
     s.webhook_id AS "webhookId", s.digest, coalesce(r.language, 'en') AS language, coalesce(r.time_zone, 'UTC') AS "timeZone",
     CASE WHEN r.quiet_from IS NOT NULL THEN jsonb_build_object('from', r.quiet_from, 'to', r.quiet_to) END AS quiet,
     s.created_at AS "createdAt", p.seen_on::text AS "ownerSeenOn", w.state IS NOT DISTINCT FROM 'disabled' AS "isSwitchedOff"
@@ -56,7 +56,7 @@ export async function insertSubscription(tx: Tx, row: SubscriptionWrite, at: Dat
       row.country,
       row.forOrganisation,
       row.channel,
-      row.webhookId === null ? row.address : null,
+      row.address,
       row.webhookId,
       row.digest,
       at,
@@ -64,13 +64,14 @@ export async function insertSubscription(tx: Tx, row: SubscriptionWrite, at: Dat
   );
 }
 
-/** A webhook of this user, locked against its end. */
-export async function webhookUrl(tx: Tx, webhookId: string, userId: string, organisation: string): Promise<string | undefined> {
-  const [row] = await tx.query<{ url: string }[]>(
-    'SELECT url FROM webhook WHERE webhook_id = $1 AND user_id = $2 AND organisation = $3 FOR KEY SHARE',
-    [webhookId, userId, organisation],
-  );
-  return row?.url;
+/** Locks it against its end. */
+export async function isOwnWebhook(tx: Tx, webhookId: string, userId: string, organisation: string): Promise<boolean> {
+  const rows = await tx.query<unknown[]>('SELECT FROM webhook WHERE webhook_id = $1 AND user_id = $2 AND organisation = $3 FOR KEY SHARE', [
+    webhookId,
+    userId,
+    organisation,
+  ]);
+  return rows.length > 0;
 }
 
 /** Whose subscription it is; undefined when it has ended. */

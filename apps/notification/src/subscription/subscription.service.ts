@@ -5,15 +5,16 @@ import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { NotificationConfig } from '../notification.config.js';
 import type { Language } from '../text/catalogue.js';
+import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 import { objections } from './check-subscription.js';
 import type { SubscriptionDto, SubscriptionList, SubscriptionView } from './subscription.dto.js';
 import {
   deleteSubscription,
   insertSubscription,
+  isOwnWebhook,
   lockSubscriptionsOf,
   ownSubscriptions,
   subscriber,
-  webhookUrl,
 } from './subscription.queries.js';
 import type { Chosen, SubscriptionWrite } from './subscription.queries.js';
 
@@ -25,14 +26,18 @@ const MOST = 50;
 export class SubscriptionService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly addresses: WebhookAddresses,
     private readonly clock: Clock,
     private readonly config: NotificationConfig,
     private readonly commitments: Commitments,
   ) {}
 
-  async list(caller: Caller): Promise<SubscriptionList> {
-    const rows = await this.transactions.run(caller, (tx) => ownSubscriptions(tx, caller.userId, caller.organisation));
-    return { items: rows.map(viewOf) };
+  list(caller: Caller): Promise<SubscriptionList> {
+    return this.transactions.run(caller, async (tx) => {
+      const rows = await ownSubscriptions(tx, caller.userId, caller.organisation);
+      const urls = await this.addresses.shownTo(tx, caller.organisation, caller.userId);
+      return { items: rows.map((row) => viewOf(row, urls)) };
+    });
   }
 
   async create(caller: Caller, dto: SubscriptionDto): Promise<SubscriptionView> {
@@ -43,8 +48,7 @@ export class SubscriptionService {
       await lockSubscriptionsOf(tx, caller.userId);
       const own = await ownSubscriptions(tx, caller.userId, caller.organisation);
       if (own.length >= MOST) throw new Problem('too-many-subscriptions', 409, `Nobody keeps more than ${MOST} subscriptions.`);
-      const url = dto.webhookId === undefined ? null : await webhookUrl(tx, dto.webhookId, caller.userId, caller.organisation);
-      if (url === undefined) {
+      if (dto.webhookId !== undefined && !(await isOwnWebhook(tx, dto.webhookId, caller.userId, caller.organisation))) {
         throw new FieldProblems([{ pointer: '#/webhookId', rule: 'webhook', detail: 'must be a webhook of yours' }]);
       }
       const row: SubscriptionWrite = {
@@ -58,13 +62,13 @@ export class SubscriptionService {
         country: dto.country ?? null,
         forOrganisation: dto.organisation ?? null,
         channel: dto.channel,
-        address: url ?? dto.address ?? null,
+        address: dto.address ?? null,
         webhookId: dto.webhookId ?? null,
         digest: dto.digest ?? 'immediate',
       };
       await insertSubscription(tx, row, at);
       await recordAudit(tx, { action: 'subscription.create', caller, subject: row.subscriptionId, detail: this.told(row) }, at);
-      return viewOf(row);
+      return viewOf(row, await this.addresses.shownTo(tx, caller.organisation, caller.userId));
     });
   }
 
@@ -95,24 +99,15 @@ export class SubscriptionService {
   }
 
   /** For the log; where a webhook receives, its own entry says. */
-  private told({
-    topics,
-    states,
-    minSeverity,
-    country,
-    forOrganisation,
-    channel,
-    webhookId,
-    digest,
-    ...row
-  }: Chosen): Readonly<Record<string, unknown>> {
-    const address = webhookId === null ? row.address : null;
+  private told(row: Chosen): Readonly<Record<string, unknown>> {
+    const { topics, states, minSeverity, country, forOrganisation, channel, address, webhookId, digest } = row;
     const chosen = { topics, states, minSeverity, country, forOrganisation, channel, address, webhookId, digest };
     return this.commitments.inPlaceOf(chosen, 'address');
   }
 }
 
-function viewOf(row: SubscriptionWrite): SubscriptionView {
-  const { subscriptionId, topics, states, minSeverity, country, forOrganisation, channel, address, webhookId, digest } = row;
+function viewOf(row: SubscriptionWrite, urls: ReadonlyMap<string, string | null>): SubscriptionView {
+  const { subscriptionId, topics, states, minSeverity, country, forOrganisation, channel, webhookId, digest } = row;
+  const address = webhookId === null ? row.address : (urls.get(webhookId) ?? null);
   return { subscriptionId, topics, states, minSeverity, country, organisation: forOrganisation, channel, address, webhookId, digest };
 }

@@ -13,6 +13,7 @@ import { ErasureService } from '../erasure/erasure.service.js';
 import { NotificationConfig } from '../notification.config.js';
 import { OrganisationService } from '../organisation/organisation.service.js';
 import { AbsenceService } from '../presence/absence.service.js';
+import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 
 /** What batches side by side did not see of each other is rare, and seen to a moment later. */
 const RECONCILE_MS = 10_000;
@@ -29,6 +30,7 @@ export class DueWorker extends DueTasks {
     organisations: OrganisationService,
     erasures: ErasureService,
     absences: AbsenceService,
+    addresses: WebhookAddresses,
     { NOTIFICATION_DUE_POLL_MS }: NotificationConfig,
     @InjectDataSource() dataSource: DataSource,
   ) {
@@ -42,6 +44,7 @@ export class DueWorker extends DueTasks {
       { name: 'erased persons', run: (portions) => erasures.reduceDue(portions) },
       { name: 'absences', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => absences.look()) },
       { name: 'abandoned alarms', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => handOvers.takeBack()) },
+      { name: 'webhook addresses', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => addresses.sealOlder()) },
       { name: 'forget deliveries', run: atMostEvery(HOUR_MS, () => digests.forget()) },
       { name: 'calendars', run: atMostEvery(HOUR_MS, () => organisations.sayCalendars()) },
       forgetAnswers(dataSource),

@@ -10,7 +10,8 @@ export class WebhookDto {
 
 export class WebhookView {
   @ApiProperty({ format: 'uuid' }) webhookId!: string;
-  @ApiProperty() url!: string;
+  /** Null while the key that sealed it is missing: nothing is sent. */
+  @ApiProperty({ nullable: true, type: String }) url!: string | null;
   @ApiProperty({ enum: ['active', 'disabled'] }) state!: string;
   /** `gone`: it answered 410. `not-delivering`: it took nothing for three days. */
   @ApiProperty({ enum: ['gone', 'not-delivering'], nullable: true, type: String }) disabledReason!: string | null;

@@ -1,19 +1,25 @@
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 
-export interface WebhookRow {
+export interface StoredAddress {
   readonly webhookId: string;
+  /** Empty, unless an older version wrote it and it is not sealed yet. */
+  readonly plainUrl: string;
+  readonly sealedUrl: Buffer | null;
+}
+
+export interface WebhookRow extends StoredAddress {
   readonly organisation: string;
   readonly userId: string;
   readonly roles: readonly string[];
-  readonly url: string;
   readonly state: 'active' | 'disabled';
   readonly disabledReason: string | null;
   readonly disabledAt: Date | null;
   readonly createdAt: Date;
 }
 
-const COLUMNS = `webhook_id AS "webhookId", organisation, user_id AS "userId", roles, url, state, disabled_reason AS "disabledReason",
+const ADDRESS = `webhook_id AS "webhookId", url AS "plainUrl", sealed_url AS "sealedUrl"`;
+const COLUMNS = `${ADDRESS}, organisation, user_id AS "userId", roles, state, disabled_reason AS "disabledReason",
   disabled_at AS "disabledAt", created_at AS "createdAt"`;
 
 export function webhooksOf(tx: Tx, organisation: string, userId: string): Promise<WebhookRow[]> {
@@ -38,17 +44,26 @@ export async function lockWebhook(tx: Tx, webhookId: string, organisation: strin
 
 export async function insertWebhook(
   tx: Tx,
-  row: Pick<WebhookRow, 'webhookId' | 'organisation' | 'userId' | 'roles' | 'url'>,
+  row: Pick<WebhookRow, 'webhookId' | 'organisation' | 'userId' | 'roles' | 'sealedUrl'>,
   at: Date,
 ): Promise<void> {
-  await tx.query('INSERT INTO webhook (webhook_id, organisation, user_id, roles, url, created_at) VALUES ($1, $2, $3, $4, $5, $6)', [
-    row.webhookId,
-    row.organisation,
-    row.userId,
-    row.roles,
-    row.url,
-    at,
-  ]);
+  await tx.query(
+    `INSERT INTO webhook (webhook_id, organisation, user_id, roles, url, sealed_url, created_at) VALUES ($1, $2, $3, $4, '', $5, $6)`,
+    [row.webhookId, row.organisation, row.userId, row.roles, row.sealedUrl, at],
+  );
+}
+
+export async function storedAddress(tx: Tx, webhookId: string): Promise<StoredAddress | undefined> {
+  const [row] = await tx.query<StoredAddress[]>(`SELECT ${ADDRESS} FROM webhook WHERE webhook_id = $1`, [webhookId]);
+  return row;
+}
+
+export function lockUnsealed(tx: Tx): Promise<StoredAddress[]> {
+  return tx.query<StoredAddress[]>(`SELECT ${ADDRESS} FROM webhook WHERE sealed_url IS NULL LIMIT 100 FOR NO KEY UPDATE SKIP LOCKED`);
+}
+
+export async function setSealedUrl(tx: Tx, webhookId: string, sealedUrl: Buffer): Promise<void> {
+  await tx.query(`UPDATE webhook SET url = '', sealed_url = $2 WHERE webhook_id = $1`, [webhookId, sealedUrl]);
 }
 
 /** With its secrets and what waits for it; answers with the subscriptions that end too. */

@@ -10,10 +10,9 @@ import { DeliveryLog } from '../delivery/delivery-log.service.js';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import type { DeliveryPage, TestView, WebhookDto, WebhookList, WebhookSecretView, WebhookView } from './webhook.dto.js';
 import { activateWebhook, deleteWebhook, insertWebhook, lockWebhook, lockWebhooksOf, webhooksOf } from './webhook.queries.js';
-import type { WebhookRow } from './webhook.queries.js';
+import type { StoredAddress, WebhookRow } from './webhook.queries.js';
+import { WebhookAddresses } from './webhook-addresses.service.js';
 import { WebhookSecrets } from './webhook-secrets.service.js';
-
-type Addressed = Pick<WebhookRow, 'webhookId' | 'url'>;
 
 const MOST = 10;
 const TEST = { kind: 'test', code: 'webhook.test', severity: null, alertId: null, caseRef: null, country: null, state: null } as const;
@@ -23,6 +22,7 @@ const TEST = { kind: 'test', code: 'webhook.test', severity: null, alertId: null
 export class WebhookService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly addresses: WebhookAddresses,
     private readonly secrets: WebhookSecrets,
     private readonly deliveries: DeliveryService,
     private readonly log: DeliveryLog,
@@ -33,7 +33,7 @@ export class WebhookService {
 
   async list(caller: Caller): Promise<WebhookList> {
     const rows = await this.transactions.run(caller, (tx) => webhooksOf(tx, caller.organisation, caller.userId));
-    return { items: rows.map(viewOf) };
+    return { items: rows.map((row) => this.viewOf(row)) };
   }
 
   create(caller: Caller, { url }: WebhookDto): Promise<WebhookSecretView> {
@@ -47,9 +47,10 @@ export class WebhookService {
       const at = this.clock.now();
       const webhookId = newId();
       const { organisation, userId, roles } = caller;
-      await insertWebhook(tx, { webhookId, organisation, userId, roles, url }, at);
+      const address = { webhookId, plainUrl: '', sealedUrl: this.addresses.seal(webhookId, url) };
+      await insertWebhook(tx, { ...address, organisation, userId, roles }, at);
       const secret = await this.secrets.rotate(tx, webhookId, at);
-      await this.record(tx, caller, 'webhook.create', { webhookId, url });
+      await this.record(tx, caller, 'webhook.create', address);
       return { webhookId, secret };
     });
   }
@@ -64,6 +65,7 @@ export class WebhookService {
   rotate(caller: Caller, webhookId: string): Promise<WebhookSecretView> {
     return this.onOwn(caller, webhookId, async (tx, row) => {
       await this.record(tx, caller, 'webhook.rotate', row);
+      await this.addresses.sealAnew(tx, row);
       return { webhookId, secret: await this.secrets.rotate(tx, webhookId, this.clock.now()) };
     });
   }
@@ -71,7 +73,7 @@ export class WebhookService {
   /** An event that concerns nobody; of a webhook that is switched off it waits like everything else. */
   test(caller: Caller, webhookId: string): Promise<TestView> {
     return this.onOwn(caller, webhookId, async (tx, row) => {
-      const deliveryId = await this.deliveries.writeTest(tx, row, { ...TEST, dueAt: null, count: 1 }, this.clock.now());
+      const deliveryId = await this.deliveries.writeTest(tx, webhookId, { ...TEST, dueAt: null, count: 1 }, this.clock.now());
       await this.record(tx, caller, 'webhook.test', row, { deliveryId });
       return { deliveryId };
     });
@@ -83,7 +85,7 @@ export class WebhookService {
       await activateWebhook(tx, webhookId);
       await this.log.endFailure(tx, webhookId);
       await this.record(tx, caller, 'webhook.activate', row, { changes: changesBetween(row, active) });
-      return viewOf({ ...row, ...active });
+      return this.viewOf({ ...row, ...active });
     });
   }
 
@@ -98,10 +100,15 @@ export class WebhookService {
     return this.transactions.answer(caller, async (tx) => work(tx, await own(tx, caller, webhookId)));
   }
 
+  private viewOf(row: WebhookRow): WebhookView {
+    const { webhookId, state, disabledReason, disabledAt, createdAt } = row;
+    return { webhookId, url: this.addresses.shown(row), state, disabledReason, disabledAt, createdAt };
+  }
+
   /** An address may hold a secret of the receiver's: the log has a commitment to it. */
-  private record(tx: Tx, caller: Caller, action: string, { webhookId, url }: Addressed, said: object = {}): Promise<void> {
-    const detail = { ...this.commitments.inPlaceOf({ url }, 'url'), ...said };
-    return recordAudit(tx, { action, caller, subject: webhookId, detail }, this.clock.now());
+  private record(tx: Tx, caller: Caller, action: string, row: StoredAddress, said: object = {}): Promise<void> {
+    const detail = { ...this.commitments.inPlaceOf({ url: this.addresses.shown(row) }, 'url'), ...said };
+    return recordAudit(tx, { action, caller, subject: row.webhookId, detail }, this.clock.now());
   }
 }
 
@@ -109,8 +116,4 @@ async function own(tx: Tx, caller: Caller, webhookId: string): Promise<WebhookRo
   const row = await lockWebhook(tx, webhookId, caller.organisation, caller.userId);
   if (row === undefined) throw new Problem('not-found', 404, 'There is no such webhook of yours.');
   return row;
-}
-
-function viewOf({ webhookId, url, state, disabledReason, disabledAt, createdAt }: WebhookRow): WebhookView {
-  return { webhookId, url, state, disabledReason, disabledAt, createdAt };
 }

@@ -1,10 +1,13 @@
 import { AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
+import { createHash } from 'node:crypto';
 import { Webhook } from 'standardwebhooks';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { answers, closesMidResponse, floods, hangs, Receiver, takes } from '../../test/receiver.js';
 import { Sender } from '../delivery/sender.service.js';
+import { NotificationConfig } from '../notification.config.js';
+import { SecretBox } from '../secret/secret-box.service.js';
 
 let service: NotificationHarness;
 const receivers: Receiver[] = [];
@@ -101,6 +104,10 @@ test.each([
   const [row] = await service.rows('SELECT answer FROM idempotency_key WHERE key = $1', [key['idempotency-key']]);
   expect(row).toEqual({ answer: { sealed: expect.any(String) } });
   expect(JSON.stringify(row)).not.toContain(first.body[secret]);
+  const guess = createHash('sha256')
+    .update(`POST ${path}\n${JSON.stringify([null, body])}`)
+    .digest('hex');
+  expect(await service.rows('SELECT FROM idempotency_key WHERE request_digest = $1', [guess])).toEqual([]);
 });
 
 test('the audit log says where each receives, by a commitment, and what ends with it', async () => {
@@ -134,6 +141,66 @@ test('nothing leaves unsigned while the secret does not open, and a new one mend
   service.clock.advance({ minutes: 2 });
   await service.due();
   expect(receiver.received.map((got) => verified(String(body.secret), got))).toEqual([true]);
+});
+
+describe('the address of a webhook', () => {
+  const dump = async () => JSON.stringify(await service.rows('SELECT w::text FROM webhook w UNION ALL SELECT d::text FROM delivery d'));
+  const listed = async (what: string) => (await service.call('mona.monitor', 'get', `/api/${what}`)).body.items;
+  const startWith = (NOTIFICATION_KEYS: string) =>
+    Object.assign(service.app.get(SecretBox), new SecretBox({ NOTIFICATION_KEYS } as NotificationConfig));
+  const oldKey = () => service.app.get(NotificationConfig).NOTIFICATION_KEYS;
+  afterEach(() => startWith(oldKey()));
+
+  test('is shown to its owner, and in no dump', async () => {
+    const { receiver, path } = await receiving('mona.monitor');
+    await service.send(attention());
+    await service.call('mona.monitor', 'post', `${path}/test`);
+    expect(await dump()).not.toContain(receiver.url);
+    expect(await listed('webhooks')).toMatchObject([{ url: receiver.url }]);
+    expect(await listed('subscriptions')).toMatchObject([{ address: receiver.url }]);
+  });
+
+  test('that an older version kept is sealed, and gets what waited', async () => {
+    const { receiver } = await receiving('mona.monitor');
+    await service.send(attention());
+    await expect(service.upgrade('SealedAddresses')).rejects.toThrow('sealed addresses');
+    await service.rows('UPDATE webhook SET url = $1, sealed_url = NULL', [receiver.url]);
+    await service.upgrade('SealedAddresses');
+    expect(await listed('webhooks')).toMatchObject([{ url: receiver.url }]);
+    await service.due();
+    expect(await dump()).not.toContain(receiver.url);
+    expect(await listed('webhooks')).toMatchObject([{ url: receiver.url }]);
+    expect(receiver.received).toHaveLength(1);
+  });
+
+  test('goes over to a new key with a new secret', async () => {
+    const { receiver, path } = await receiving('mona.monitor');
+    startWith(`new,${oldKey()}`);
+    await service.call('mona.monitor', 'post', `${path}/secret`);
+    startWith('new');
+    await service.send(attention());
+    await service.due();
+    expect(receiver.received).toHaveLength(1);
+  });
+
+  test('that does not open becomes an alert; what waited leaves when the key is back', async () => {
+    const { receiver, path } = await receiving('mona.monitor', { topics: ['AL-02'] });
+    const other = await receiving('mona.monitor');
+    startWith('wrong');
+    expect((await service.call('mona.monitor', 'delete', other.path)).status).toBe(204);
+    await service.call('mona.monitor', 'post', `${path}/secret`);
+    await service.send(attention());
+    for (let hour = 0; hour < 2; hour += 1) {
+      await service.due();
+      service.clock.advance({ hours: 1 });
+    }
+    await service.settled();
+    expect(await listed('alerts?code=AL-28')).toMatchObject([{ reasons: ['not-delivering'] }]);
+    expect(await listed('webhooks')).toMatchObject([{ url: null }]);
+    startWith(`wrong,${oldKey()}`);
+    await service.due();
+    expect(receiver.received).toHaveLength(1);
+  });
 });
 
 test('while a secret changes over both sign; after a day the new one alone', async () => {
@@ -283,9 +350,10 @@ test('neither mail nor another organisation waits while as many webhooks are ser
   receiver.behaviour = hangs;
   await service.db.query(
     `WITH many AS (INSERT INTO webhook (webhook_id, user_id, organisation, roles, url, created_at)
-       SELECT gen_random_uuid(), user_id, organisation, roles, url, created_at FROM webhook, generate_series(1, 200) RETURNING *)
+       SELECT gen_random_uuid(), user_id, organisation, roles, $1, created_at FROM webhook, generate_series(1, 200) RETURNING *)
      INSERT INTO delivery (delivery_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone, content, created_at, attempt_at)
      SELECT webhook_id, webhook_id, webhook_id, 'test', 'webhook', 'webhook:' || webhook_id, url, 'en', 'UTC', '{"kind":"test"}', created_at, created_at FROM many`,
+    [receiver.url],
   );
   const other = await receiving('olga.officer');
   const sender = service.app.get(Sender);

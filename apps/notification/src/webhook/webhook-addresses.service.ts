@@ -1,0 +1,67 @@
+import { Injectable } from '@nestjs/common';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { LRUCache } from 'lru-cache';
+import { SecretBox } from '../secret/secret-box.service.js';
+import { lockUnsealed, setSealedUrl, storedAddress, webhooksOf } from './webhook.queries.js';
+import type { StoredAddress } from './webhook.queries.js';
+
+const placeOf = (webhookId: string): string => `webhook-address:${webhookId}`;
+
+/** Where webhooks receive. An address may hold a secret of the receiver's, so it lies sealed and no delivery has a copy. */
+@Injectable()
+export class WebhookAddresses {
+  /** An address never changes. */
+  private readonly remembered = new LRUCache<string, string>({ max: 1_000 });
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly box: SecretBox,
+  ) {}
+
+  seal(webhookId: string, url: string): Buffer {
+    return this.box.seal(placeOf(webhookId), url);
+  }
+
+  /** Undefined of one that was removed. Throws where it does not open: the delivery waits, and counts as failed. */
+  async toSendTo(webhookId: string): Promise<string | undefined> {
+    if (!this.remembered.has(webhookId)) {
+      const stored = await this.transactions.run(SYSTEM, (tx) => storedAddress(tx, webhookId));
+      if (stored !== undefined) this.remembered.set(webhookId, this.open(stored));
+    }
+    return this.remembered.get(webhookId);
+  }
+
+  /** Null where it does not open: its owner must still see the webhook, to remove it. */
+  shown(stored: StoredAddress): string | null {
+    try {
+      return this.open(stored);
+    } catch {
+      return null;
+    }
+  }
+
+  /** By webhook. */
+  async shownTo(tx: Tx, organisation: string, userId: string): Promise<Map<string, string | null>> {
+    return new Map((await webhooksOf(tx, organisation, userId)).map((row) => [row.webhookId, this.shown(row)]));
+  }
+
+  /** Under the first key. What does not open is kept: its key may come back. */
+  async sealAnew(tx: Tx, stored: StoredAddress): Promise<void> {
+    const url = this.shown(stored);
+    if (url !== null) await setSealedUrl(tx, stored.webhookId, this.seal(stored.webhookId, url));
+  }
+
+  /** A portion of what an older version left in the clear. */
+  sealOlder(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const unsealed = await lockUnsealed(tx);
+      for (const stored of unsealed) await this.sealAnew(tx, stored);
+      return unsealed.length;
+    });
+  }
+
+  private open({ webhookId, plainUrl, sealedUrl }: StoredAddress): string {
+    return sealedUrl === null ? plainUrl : this.box.open(placeOf(webhookId), sealedUrl);
+  }
+}
