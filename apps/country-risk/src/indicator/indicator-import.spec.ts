@@ -251,6 +251,18 @@ describe('over HTTP', () => {
     expect(await state()).toEqual(before);
   });
 
+  test('an import whose last step fails changes nothing, and can be applied again', async () => {
+    const { importId } = (await post(csv(`${good.replace('DE', 'AT')}\n${good.replace('DE', 'CH')}`), CSV_TYPE)).body;
+    const before = await state();
+    await db.query(`
+      CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'invented'; END $$;
+      CREATE TRIGGER fail BEFORE INSERT ON audit_entry FOR EACH ROW WHEN (NEW.action = 'indicator.import') EXECUTE FUNCTION fail()`);
+    const { status } = await apply(importId);
+    await db.query('DROP FUNCTION fail CASCADE');
+    expect([status, await state()]).toEqual([500, before]);
+    expect((await apply(importId)).body.changedCountries).toEqual(['AT', 'CH']);
+  });
+
   test('a table of values by an analyst is previewed and applied; an officer may not', async () => {
     expect((await post(csv(good), CSV_TYPE, 'olga.officer')).status).toBe(403);
     const preview = await post(csv(good), CSV_TYPE);
