@@ -77,8 +77,8 @@ export async function newestIndicators(tx: Tx, countries: readonly string[]): Pr
 
 /**
  * Entries that no act has ended. Besides, as ending the day before the act, crises that were over since then and what was said of the
- * regions they touched: an assessment made before one stays fallen (EV-01). What was begun and ended on one day was a mistake. None that
- * waits for a second analyst, and no word for a place that was withdrawn.
+ * regions they touched, or may have: an assessment made before one stays fallen (EV-01). What was begun and ended on one day was a
+ * mistake. None that waits for a second analyst, and no word for a place that was withdrawn.
  */
 export async function flagEntries(
   tx: Tx,
@@ -92,7 +92,8 @@ export async function flagEntries(
        FROM flag_entry WHERE country = ANY($1) AND NOT waits AND ended_at IS NULL
        UNION ALL
        SELECT country, region, flag, value, source, from_day, least(until_day, (ended_at AT TIME ZONE 'UTC')::date - 1), recorded_at, flag_entry_id
-       FROM flag_entry WHERE country = ANY($1) AND ended_at >= $2::date AND flag IN ('crisisEvent', 'regionAffected') AND value = 'yes'
+       FROM flag_entry WHERE country = ANY($1) AND ended_at >= $2::date
+         AND (flag = 'crisisEvent' AND value = 'yes' OR flag = 'regionAffected' AND value <> 'no')
          AND NOT waits AND from_day < (ended_at AT TIME ZONE 'UTC')::date) entry
      ORDER BY country, recorded_at, flag_entry_id`,
     [countries, since],
