@@ -54,6 +54,13 @@ export function levelOfValue(rule: IndicatorRule, value: number | string): Known
   return MILDEST_FIRST.find((level) => reached.includes(level)) ?? rule.below ?? 'extreme';
 }
 
+/** Numbers by the direction of their scale, also within a level; classes by their levels. */
+export function isWorseValue(rule: IndicatorRule, value: number | string, than: number | string): boolean {
+  if (typeof value === 'number' && typeof than === 'number') return rule.direction === 'higher-is-worse' ? value > than : value < than;
+  const rank = (one: number | string): number => MILDEST_FIRST.indexOf(levelOfValue(rule, one) ?? 'low');
+  return rank(value) > rank(than);
+}
+
 export function isOutOfRange(rule: IndicatorRule, value: number): boolean {
   return !Number.isFinite(value) || (rule.range !== undefined && (value < rule.range[0] || value > rule.range[1]));
 }

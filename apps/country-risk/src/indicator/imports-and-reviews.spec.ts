@@ -233,6 +233,19 @@ describe('imports and the returns they touch', () => {
     expect(await entered('2026-12-01', '')).toEqual([]);
   });
 
+  test.each([
+    ['ucdp-deaths', '0', '120', '5000'],
+    ['wgi-rule-of-law', '90', '40', '5.5'],
+    ['tip-tier', '1', '2', '3'],
+  ])('a figure entered by hand replaces a worse one of its period only by naming it: %s', async (indicator, good, bad, worst) => {
+    const origin = { publisher: 'p', edition: 'e', referencePeriod: 'r', referenceEnd: '2026-10-01', licence: 'l', source: 'invented' };
+    const enter = async (value: string, more = {}) =>
+      (await service.enter('/api/countries/CR/indicators', { ...origin, indicator, value, ...more })).status;
+    expect([await enter(bad), await enter(worst), await enter(good)]).toEqual([201, 201, 412]);
+    expect([await enter(good, { valueSeen: bad }), await enter(bad, { valueSeen: worst })]).toEqual([412, 201]);
+    expect(await enter(good, { referenceEnd: '2026-10-02' })).toBe(201);
+  });
+
   test('a file lowers no level that its preview did not show; one that lowers none is never outdated', async () => {
     const preview = async (deaths: number) =>
       (

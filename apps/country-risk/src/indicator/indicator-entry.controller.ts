@@ -17,7 +17,7 @@ export class IndicatorEntryController {
   @Allows('indicator.import')
   @Idempotent()
   @ApiCreatedResponse({ type: EnteredView })
-  @ApiProblems('not-found', 'invalid-fields')
+  @ApiProblems('not-found', 'invalid-fields', 'revision-changed')
   enter(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() entry: IndicatorEntryDto): Promise<EnteredView> {
     return this.entries.enter(caller, code, entry);
   }

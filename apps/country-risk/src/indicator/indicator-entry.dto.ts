@@ -1,6 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { IsDay } from '@safeguard/contracts';
-import { IsString, Length, Matches } from 'class-validator';
+import { IsOptional, IsString, Length, Matches } from 'class-validator';
 
 /**
  * One value of a country with its source, entered by an analyst where no file can be had. A region has none of its own: one analyst would
@@ -18,6 +18,11 @@ export class IndicatorEntryDto {
   @ApiProperty({ example: 'public domain' }) @IsString() @Length(1, 300) licence!: string;
   /** Address or document it was read from. */
   @ApiProperty() @IsString() @Length(3, 300) source!: string;
+  @ApiProperty({ required: false, description: 'The value in use, as text: needed to replace a worse one with the same `referenceEnd`' })
+  @IsOptional()
+  @IsString()
+  @Length(1, 60)
+  valueSeen?: string;
 }
 export class EnteredView {
   @ApiProperty() entryId!: string;

@@ -3,7 +3,9 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { dayOf, isCountryCode } from '@safeguard/contracts';
+import { isWorseValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
+import { ProfileService } from '../country/profile.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { expectedOf, isCounted, readValue } from './indicator-value.js';
@@ -16,7 +18,8 @@ export class IndicatorEntryService {
   constructor(
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
-    private readonly profiles: ProfileChangeService,
+    private readonly profiles: ProfileService,
+    private readonly changes: ProfileChangeService,
     private readonly clock: Clock,
   ) {}
 
@@ -45,9 +48,19 @@ export class IndicatorEntryService {
         importId: entryId,
         checksum: digestOf(canonicalJson({ ...origin, country, value })),
       };
-      const changed = await this.profiles.change(tx, [country], { cause: 'entry', by: caller }, () =>
-        this.profiles.addIndicators(tx, [row], caller),
-      );
+      const changed = await this.changes.change(tx, [country], { cause: 'entry', by: caller }, async () => {
+        const inUse = (await this.profiles.current(tx, [country])).get(country)?.indicators;
+        const replaced = inUse?.find(
+          (one) => one.indicator === indicator && one.region === null && one.referenceEnd === referenceEnd,
+        )?.value;
+        if (replaced !== undefined && isWorseValue(rule, replaced, value) && entry.valueSeen !== String(replaced))
+          throw new Problem(
+            'revision-changed',
+            412,
+            `A worse value of this period is in use, ${String(replaced)}: to replace it, send it as valueSeen.`,
+          );
+        await this.changes.addIndicators(tx, [row], caller);
+      });
       await recordAudit(
         tx,
         { action: 'indicator.enter', caller, subject: country, detail: { entryId, indicator, value, referenceEnd } },
