@@ -30,10 +30,10 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
   const confirm = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/confirmation');
   const keep = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/keeping');
   const end = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/end');
-  const { overrideId, region, dimension, effect, level, source, from, until, confirmedBy, endAskedReason } = override;
+  const { overrideId, region, dimension, effect, level, source, from, until, confirmedBy, isIdle, endAskedReason } = override;
   const params = { path: { code, overrideId } };
   const name = `${regionName(region)}: ${nameOf(dimension)}`;
-  const waits = effect === 'lower' && confirmedBy === null;
+  const waits = effect === 'lower' && confirmedBy === null && !isIdle;
   return (
     <Paper withBorder p="sm" component="li">
       <Text fw={600}>{name}</Text>
@@ -41,6 +41,11 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
         {answerOf(level)} · {format.day(from)}
         {until !== null && ` – ${format.day(until)}`} · {source}
       </Text>
+      {isIdle && (
+        <Text size="sm" fw={600}>
+          {t('override.idle')}
+        </Text>
+      )}
       {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
       {endAskedReason !== null && <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />}
       {isEnding ? (

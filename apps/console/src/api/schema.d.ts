@@ -2659,7 +2659,7 @@ export interface paths {
                         "application/json": components["schemas"]["EnteredView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15690,6 +15690,8 @@ export interface components {
             /** @example public domain */
             licence: string;
             source: string;
+            /** @description The value in use, as text: needed to replace a worse one with the same `referenceEnd` */
+            valueSeen?: string;
         };
         IndicatorView: {
             indicator: string;
@@ -16239,6 +16241,8 @@ export interface components {
             /** Format: date-time */
             enteredAt: string;
             confirmedBy: string | null;
+            /** @description true: a lowering that does not count even if agreed to: it is over, or figures or notes no longer bear it */
+            isIdle: boolean;
             endAskedBy: string | null;
             endAskedReason: string | null;
         };

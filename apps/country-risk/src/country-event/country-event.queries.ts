@@ -89,7 +89,7 @@ export async function countriesAwaitingSecond(tx: Tx, country: string | null, at
        SELECT country FROM flag_entry WHERE ${AWAITS_SECOND}
        UNION SELECT country FROM region_note WHERE (waits OR ${isEndAsked('$1')}) AND ${NOT_RETRACTED}
        UNION SELECT country FROM region_override
-         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL OR ${isEndAsked('$1')})) waiting
+         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL AND outdated_at IS NULL OR ${isEndAsked('$1')})) waiting
      WHERE $2::text IS NULL OR country = $2 ORDER BY country`,
     [at, country],
   );

@@ -5,7 +5,7 @@ import { IsOptional } from 'class-validator';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
 import type { LevelChange } from './level-history.js';
-import { aged } from './profile.js';
+import { aged, wouldLower } from './profile.js';
 import type { DestinationReading, FlagEntry, ProfileSnapshot } from './profile.js';
 import type { RegionOverride } from './region-override.js';
 
@@ -167,7 +167,7 @@ export function countryView(
     }),
     flagValues: reading.flags,
     flagEntries: snapshot.flags.map((entry) => aged(entry, rules)).map(({ recordedAt: _recordedAt, ...entry }) => entry),
-    regionOverrides: (snapshot.overrides ?? []).map((override) => ({ ...override })),
+    regionOverrides: (snapshot.overrides ?? []).filter((one) => one.effect === 'raise' || wouldLower(snapshot, one, rules, asked.today)),
     regionWarnings: [...(reading.warnings ?? [])],
   };
 }

@@ -8,9 +8,18 @@ import { canonicalJson } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
-import { insertIndicatorValues, lockProfiles, markedUnconfirmed, storeVersions, unmarkUnconfirmed } from './profile.queries.js';
+import {
+  insertIndicatorValues,
+  lockProfiles,
+  markedUnconfirmed,
+  newestIndicators,
+  storeVersions,
+  unmarkUnconfirmed,
+} from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
+import { outlasts } from './region-override.js';
+import { markOutdated, runningLowerings } from './region-override.queries.js';
 import { withWorsenings } from './worsening.js';
 
 export interface ProfileChange {
@@ -39,6 +48,7 @@ export class ProfileChangeService {
     const locked = await lockProfiles(tx, countries, at);
     const before = await this.profiles.load(tx, locked);
     await write();
+    await this.outdateLowerings(tx, before, at);
     const after = await this.profiles.compose(tx, [...locked.keys()], at);
     const changed = after.filter((next) => {
       const old = before.get(next.country ?? '');
@@ -92,6 +102,15 @@ export class ProfileChangeService {
 
   async addIndicators(tx: Tx, values: readonly NewIndicatorValue[], by: AccessContext): Promise<void> {
     await insertIndicatorValues(tx, values, by.userId, this.clock.now());
+  }
+
+  /** For good: figures that come back to the level that was judged tell of another war than the analysts saw. */
+  private async outdateLowerings(tx: Tx, before: ReadonlyMap<string, ProfileSnapshot>, at: Date): Promise<void> {
+    for (const lowering of await runningLowerings(tx, [...before.keys()], dayOf(at))) {
+      const { destination } = (await this.rulebooks.inForce(tx)).content;
+      const figures = [before.get(lowering.country)?.indicators ?? [], await newestIndicators(tx, [lowering.country])] as const;
+      if (!outlasts(lowering, figures, destination, dayOf(at))) await markOutdated(tx, lowering.overrideId, at);
+    }
   }
 }
 

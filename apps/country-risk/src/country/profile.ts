@@ -333,5 +333,13 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   };
 }
 
+/** Whether figures and notes let a lowering count today, or on its first day if that is to come. */
+export function wouldLower(snapshot: ProfileSnapshot, lowering: RegionOverride, rules: DestinationRules, today: string): boolean {
+  const { region, dimension, from } = lowering;
+  const levelWith = (...overrides: RegionOverride[]) =>
+    readProfile({ ...snapshot, overrides }, rules, from > today ? from : today, region).dimensions[dimension];
+  return levelWith(lowering) !== levelWith();
+}
+
 /** The profile of a destination nobody named. */
 export const UNKNOWN_DESTINATION: ProfileSnapshot = { country: null, version: 0, indicators: [], flags: [], notes: [] };

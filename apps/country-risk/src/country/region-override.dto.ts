@@ -42,6 +42,8 @@ export class OpenOverrideView {
   @ApiProperty({ format: 'date-time' }) enteredAt!: Date;
   /** Null for one that raises, which needs nobody else, and for one that lowers and still waits. */
   @ApiProperty({ type: String, nullable: true }) confirmedBy!: string | null;
+  @ApiProperty({ description: 'true: a lowering that does not count even if agreed to: it is over, or figures or notes no longer bear it' })
+  isIdle!: boolean;
   /** Who wants to end one that raises, and why: it counts until somebody else ends it too. */
   @ApiProperty({ type: String, nullable: true }) endAskedBy!: string | null;
   @ApiProperty({ type: String, nullable: true }) endAskedReason!: string | null;

@@ -11,6 +11,8 @@ export interface StoredOverride extends RegionOverride {
   readonly enteredPerson: string | null;
   readonly confirmedAt: Date | null;
   readonly confirmedBy: string | null;
+  /** Of one that lowers: its figures or its note are gone. */
+  readonly hasFallen: boolean;
   /** Who wants to end one that raises, which waits for somebody else to do it. */
   readonly endAskedBy: string | null;
   readonly endAskedPerson: string | null;
@@ -20,14 +22,16 @@ export interface StoredOverride extends RegionOverride {
 }
 
 const CONTENT = `region, dimension, effect, level, source, from_day::text AS "from", until_day::text AS until`;
+/** One that lowers falls with the figures and with the note that it rests on. */
+const HAS_FALLEN = `(effect = 'lower' AND (outdated_at IS NOT NULL OR region_note_id NOT IN (SELECT n.region_note_id FROM standing_region_note n)))`;
 /** As of the moment in `$1`. */
 const COLUMNS = `region_override_id AS "overrideId", country, ${CONTENT}, region_note_id AS "noteId", entered_at AS "enteredAt", entered_by AS "enteredBy",
-  entered_person AS "enteredPerson",
+  entered_person AS "enteredPerson", ${HAS_FALLEN} AS "hasFallen",
   confirmed_at AS "confirmedAt", confirmed_by AS "confirmedBy",
   ${whileEndAsked('$1', 'end_asked_by')} AS "endAskedBy", ${whileEndAsked('$1', 'end_asked_person')} AS "endAskedPerson",
   ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
-/** One that lowers counts once a second analyst has confirmed it, and falls with the note that it rests on. */
-const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND region_note_id IN (SELECT n.region_note_id FROM standing_region_note n))`;
+/** One that lowers counts once a second analyst has confirmed it. */
+const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND NOT ${HAS_FALLEN})`;
 
 /** Those that count, in force now, later, or before. */
 export async function standingOverrides(tx: Tx, countries: readonly string[]): Promise<(RegionOverride & { country: string })[]> {
@@ -37,6 +41,23 @@ export async function standingOverrides(tx: Tx, countries: readonly string[]): P
   );
 }
 
+/** Those that count or may come to, agreed to or not. */
+export async function runningLowerings(
+  tx: Tx,
+  countries: readonly string[],
+  today: string,
+): Promise<(RegionOverride & { overrideId: string; country: string })[]> {
+  return tx.query(
+    `SELECT region_override_id AS "overrideId", country, ${CONTENT} FROM region_override
+     WHERE country = ANY($1) AND effect = 'lower' AND ended_at IS NULL AND outdated_at IS NULL AND until_day >= $2`,
+    [countries, today],
+  );
+}
+
+export async function markOutdated(tx: Tx, overrideId: string, at: Date): Promise<void> {
+  await tx.query('UPDATE region_override SET outdated_at = $2 WHERE region_override_id = $1', [overrideId, at]);
+}
+
 export async function openOverrides(tx: Tx, country: string, at: Date): Promise<StoredOverride[]> {
   return tx.query(
     `SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND ended_at IS NULL ORDER BY entered_at DESC, region_override_id LIMIT 500`,
@@ -44,12 +65,12 @@ export async function openOverrides(tx: Tx, country: string, at: Date): Promise<
   );
 }
 
-/** Locked, so that two acts on one follow each other. */
-export async function lockOverride(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride | undefined> {
-  const rows = await tx.query<StoredOverride[]>(
-    `SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND region_override_id = $3 FOR UPDATE`,
-    [at, country, overrideId],
-  );
+export async function overrideById(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride | undefined> {
+  const rows = await tx.query<StoredOverride[]>(`SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND region_override_id = $3`, [
+    at,
+    country,
+    overrideId,
+  ]);
   return rows[0];
 }
 

@@ -7,8 +7,9 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
-import { isWarnedSince } from './profile.js';
-import { newestIndicators, regionNotes } from './profile.queries.js';
+import { isWarnedSince, UNKNOWN_DESTINATION, wouldLower } from './profile.js';
+import { lockProfiles, newestIndicators, regionNotes } from './profile.queries.js';
+import { ProfileService } from './profile.service.js';
 import { isStepBelow, readRegion } from './region-override.js';
 import {
   askForEnd,
@@ -17,11 +18,11 @@ import {
   endOverride,
   favourableNoteDay,
   insertOverride,
-  lockOverride,
   openOverrides,
+  overrideById,
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
-import type { RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
+import type { OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
 import { requireSameAsker, SecondAnalystService } from './second-analyst.service.js';
 
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
@@ -37,13 +38,22 @@ export class RegionOverrideService {
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileChangeService,
+    private readonly versions: ProfileService,
     private readonly second: SecondAnalystService,
     private readonly clock: Clock,
   ) {}
 
-  async list(code: string): Promise<StoredOverride[]> {
+  async list(code: string): Promise<OpenOverrideView[]> {
     const country = countryCode(code);
-    return this.transactions.run(SYSTEM, (tx) => openOverrides(tx, country, this.clock.now()));
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      const { destination } = (await this.rulebooks.inForce(tx)).content;
+      const profile = (await this.versions.current(tx, [country])).get(country) ?? UNKNOWN_DESTINATION;
+      return (await openOverrides(tx, country, at)).map(({ hasFallen, ...override }) => ({
+        ...override,
+        isIdle: override.effect === 'lower' && (hasFallen || !wouldLower(profile, override, destination, dayOf(at))),
+      }));
+    });
   }
 
   async enter(caller: Caller, code: string, entry: RegionOverrideDto): Promise<RegionOverrideView> {
@@ -71,7 +81,7 @@ export class RegionOverrideService {
     return this.transactions.answer(caller, async (tx) => {
       const override = await this.awaited(tx, country, overrideId);
       const { isOneStep, hasNote } = await this.groundsOf(tx, override, dayOf(this.clock.now()));
-      if (!isOneStep || !hasNote)
+      if (override.hasFallen || !isOneStep || !hasNote)
         throw new Problem('lowering-outdated', 409, 'The figures or notes bear it no longer: end it, and judge the region anew.');
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
         confirmOverride(tx, overrideId, caller.userId, this.clock.now()),
@@ -109,10 +119,10 @@ export class RegionOverrideService {
   async keep(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
     return this.transactions.answer(caller, async (tx) => {
-      const { effect, confirmedAt, until } = await this.open(tx, country, overrideId, this.clock.now());
+      const { effect, confirmedAt, hasFallen, until } = await this.open(tx, country, overrideId, this.clock.now());
       await dropEndRequest(tx, overrideId);
       await this.record(tx, caller, 'region-override.keep', country, { overrideId });
-      return { overrideId, stands: effect === 'raise' || confirmedAt !== null, until };
+      return { overrideId, stands: effect === 'raise' || (confirmedAt !== null && !hasFallen), until };
     });
   }
 
@@ -124,8 +134,10 @@ export class RegionOverrideService {
     return override;
   }
 
+  /** Under the profile's lock: acts on one follow each other, and the figures and notes that would outdate it. */
   private async open(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride> {
-    const override = await lockOverride(tx, country, overrideId, at);
+    await lockProfiles(tx, [country], at);
+    const override = await overrideById(tx, country, overrideId, at);
     if (override === undefined) throw new Problem('not-found', 404, 'There is no such override of this country.');
     if (override.endedAt !== null) throw new Problem('already-ended', 409, 'This override was ended already.');
     return override;

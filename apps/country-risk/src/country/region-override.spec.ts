@@ -28,6 +28,7 @@ import type { RegionOverride } from './region-override.js';
 
 const rules = loadRulebook().content.destination;
 const TODAY = '2026-02-01';
+const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
 const value = (indicator: string, amount: number, region: string | null = null, referenceEnd = '2025-12-31'): IndicatorValue => ({
   indicator,
   region,
@@ -568,11 +569,16 @@ describe('over HTTP', () => {
     const { body: warning } = await noteOn('MX-CAM', 'adverse', '2026-01-30');
     expect((await post(waiting, {}, second)).body.type).toBe('/problems/lowering-outdated');
     expect([await levelOf('?region=MX-CAM'), (await post('region-overrides', lower)).status]).toEqual(['extreme', 422]);
+    expect(await idle('MX-CAM')).toEqual([true, true]);
+    const shown = async () => (await listed('/api/countries/MX')).regionOverrides;
+    expect(await shown()).toEqual([]);
     await retract(warning.noteId);
     await retract(warning.noteId, second);
     expect(await levelOf('?region=MX-CAM')).toBe('high');
+    expect(await idle('MX-CAM')).toEqual([false, false]);
+    expect(await shown()).toMatchObject([{ region: 'MX-CAM' }]);
     await retract(noteId);
-    expect(await levelOf('?region=MX-CAM')).toBe('extreme');
+    expect([await levelOf('?region=MX-CAM'), await idle('MX-CAM')]).toEqual(['extreme', [true, true]]);
   });
 
   const enterEvent = async (event: object) =>
@@ -599,38 +605,58 @@ describe('over HTTP', () => {
     expect((await listed(`/api/countries/${said.country}`)).flagValues.crisisEvent).toBe(timing === 'current' ? 'yes' : 'unknown');
   });
 
+  const reading = async (country: string, region: string | null, day = TODAY) => {
+    const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, [country]));
+    return readProfile(profiles.get(country)!, rules, day, region);
+  };
+  const actOn = async (eventId: string, act: 'confirmation' | 'end', user: DemoUserName = second) =>
+    request(app.getHttpServer())
+      .post(`/api/country-events/${eventId}/${act}`)
+      .set(await as(user))
+      .send(act === 'end' ? { reason: 'The report was wrong.' } : {})
+      .expect(200);
+
   test('that a past crisis spared a place counts no more once it is withdrawn', async () => {
     const said = { country: 'PY', region: undefined, from: '2026-01-02' };
     await enterEvent({ ...said, until: '2026-01-10' });
     const { eventId } = (await enterEvent({ ...said, flag: 'regionAffected', value: 'no' })).body;
-    const crisisAfter = async (act: string, body: object) => {
-      await request(app.getHttpServer())
-        .post(`/api/country-events/${String(eventId)}/${act}`)
-        .set(await as(second))
-        .send(body)
-        .expect(200);
-      const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['PY']));
-      return readProfile(profiles.get('PY')!, rules, TODAY, null).crisisSince;
-    };
-    expect(await crisisAfter('confirmation', {})).toBeNull();
-    expect(await crisisAfter('end', { reason: 'The report was wrong.' })).toBe('2026-01-02');
+    await actOn(eventId, 'confirmation');
+    expect((await reading('PY', null)).crisisSince).toBeNull();
+    await actOn(eventId, 'end');
+    expect((await reading('PY', null)).crisisSince).toBe('2026-01-02');
   });
 
-  const inPH = async (path: string, body: object, user?: DemoUserName) => (await post(path, body, user, 'PH')).body;
+  test.each([
+    ['after the crisis revives no assessment', 'EC', '2026-01-10', '2026-01-02'],
+    ['while the crisis lasts is answered', 'SR', TODAY, null],
+  ])('a doubt that is ended %s', async (_, country, last, since) => {
+    const said = { country, region: undefined, from: '2026-01-02' };
+    await enterEvent({ ...said, until: last });
+    const { eventId } = (await enterEvent({ ...said, flag: 'regionAffected', value: 'unknown' })).body;
+    await actOn((await enterEvent({ ...said, flag: 'regionAffected', value: 'no' })).body.eventId, 'confirmation');
+    await actOn(eventId, 'end', 'ana.analyst');
+    await actOn(eventId, 'end');
+    expect((await reading(country, null, '2026-02-02')).crisisSince).toBe(since);
+  });
+
+  const postFor = async (region: string, path: string, body: object, user?: DemoUserName) =>
+    (await post(path, body, user, region.slice(0, 2))).body;
+  const countDeaths = (region: string, deaths: number, referenceEnd: string) =>
+    postFor(region, 'indicators', {
+      ...{ indicator: 'ucdp-deaths', value: String(deaths), publisher: 'UCDP GED', edition: 'GED 26.1' },
+      ...{ referencePeriod: 'a year', referenceEnd, licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
+    });
   const invented = { dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
   /** Answers how the second analyst agrees. */
-  async function lowering(region: string) {
-    await inPH('indicators', {
-      ...{ indicator: 'ucdp-deaths', value: '5000', publisher: 'UCDP GED', edition: 'GED 26.1' },
-      ...{ referencePeriod: '2025', referenceEnd: '2025-12-31', licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
-    });
-    const { noteId } = await inPH('region-notes', { ...invented, region, outcome: 'favourable' });
-    await inPH(`region-notes/${String(noteId)}/confirmation`, {}, second);
-    const { overrideId } = await inPH('region-overrides', {
+  async function lowering(region: string, referenceEnd = '2025-12-31') {
+    await countDeaths(region, 5000, referenceEnd);
+    const { noteId } = await postFor(region, 'region-notes', { ...invented, region, outcome: 'favourable' });
+    await postFor(region, `region-notes/${String(noteId)}/confirmation`, {}, second);
+    const { overrideId } = await postFor(region, 'region-overrides', {
       ...override('lower', 'high', { region, from: TODAY, source: 'invented' }),
       noteId,
     });
-    return () => inPH(`region-overrides/${String(overrideId)}/confirmation`, {}, second);
+    return () => postFor(region, `region-overrides/${String(overrideId)}/confirmation`, {}, second);
   }
 
   test.each([
@@ -639,7 +665,7 @@ describe('over HTTP', () => {
     ['PH-ILN', 'PH-ILS', { stands: true }],
   ])('a lowering of %s is agreed to after a warning of %s only if it would count', async (region, warned, answer) => {
     const confirm = await lowering(region);
-    await inPH('region-notes', { ...invented, region: warned, outcome: 'adverse' });
+    await postFor(region, 'region-notes', { ...invented, region: warned, outcome: 'adverse' });
     expect(await confirm()).toMatchObject(answer);
   });
 
@@ -647,8 +673,7 @@ describe('over HTTP', () => {
     const confirm = await lowering('PH-ALB');
     await confirm();
     const read = async () => {
-      const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['PH']));
-      const { dimensions, worseAt } = readProfile(profiles.get('PH')!, rules, TODAY, 'PH-ALB');
+      const { dimensions, worseAt } = await reading('PH', 'PH-ALB');
       return { level: dimensions['D1'], worseAt };
     };
     const before = await read();
@@ -671,6 +696,57 @@ describe('over HTTP', () => {
     expect([before.level, after.level, after.worseAt === before.worseAt]).toEqual(['high', 'extreme', false]);
     await confirm();
     expect(await read()).toEqual({ ...after, level: 'high' });
+  });
+
+  async function idle(region: string): Promise<boolean[]> {
+    const items: { region: string; isIdle: boolean }[] = (await listed(`/api/countries/${region.slice(0, 2)}/region-overrides`)).items;
+    return items.filter((one) => one.region === region).map(({ isIdle }) => isIdle);
+  }
+
+  test.each([
+    ['does not hide a new war after better figures', 'GH-AA', [300, 5000], true],
+    ['does not hide a war that grows', 'TG-M', [9000], true],
+    ['outlasts figures of its level that are no worse', 'BJ-LI', [5000, 4000], false],
+  ])('a lowering %s', async (_, region, counts, falls) => {
+    const country = region.slice(0, 2);
+    const [confirm, confirmLate] = [await lowering(region), await lowering(region)];
+    await confirm();
+    const before = await reading(country, region);
+    clock.advance({ minutes: 1 });
+    for (const [index, deaths] of counts.entries()) await countDeaths(region, deaths, addDays('2026-01-01', index));
+    const { dimensions, worseAt } = await reading(country, region);
+    expect([dimensions['D1'], worseAt !== before.worseAt]).toEqual([falls ? 'extreme' : 'high', falls]);
+    expect(await idle(region)).toEqual([falls, falls]);
+    expect((await listed(`/api/country-events?country=${country}`)).awaitingSecond).toEqual(falls ? [] : [country]);
+    expect(await confirmLate()).toMatchObject(falls ? { type: '/problems/lowering-outdated' } : { stands: true });
+    const confirmAnew = await lowering(region);
+    await confirmAnew();
+    expect((await reading(country, region)).dimensions['D1']).toBe('high');
+  });
+
+  test('nor does a lowering count again after its figures went stale', async () => {
+    const confirm = await lowering('SN-DK', '2024-02-10');
+    expect(await confirm()).toMatchObject({ stands: true });
+    const now = clock.now().toISOString();
+    clock.set('2026-02-20T00:00:00Z');
+    await countDeaths('SN-DK', 4000, '2025-12-31');
+    clock.set(now);
+    expect((await reading('SN', 'SN-DK', '2026-02-20')).dimensions['D1']).toBe('extreme');
+  });
+
+  test('an agreement that waits behind new figures is judged by them', async () => {
+    const confirm = await lowering('GM-B');
+    const db = new pg.Pool({ connectionString: database.superUrl });
+    const holder = await db.connect();
+    await holder.query(`BEGIN; SELECT FROM country_profile WHERE country = 'GM' FOR UPDATE`);
+    const counting = countDeaths('GM-B', 300, '2026-01-01');
+    await untilWaitingForLock(db);
+    const confirming = confirm();
+    await until(async () => (await db.query(WAITING)).rows.length >= 2);
+    await holder.query('COMMIT');
+    holder.release();
+    await db.end();
+    expect([await counting, await confirming]).toMatchObject([{ changed: true }, { type: '/problems/lowering-outdated' }]);
   });
 
   test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {
@@ -697,8 +773,7 @@ describe('over HTTP', () => {
     const keeping = post(`region-notes/${String(noteId)}/keeping`, {});
     await untilWaitingForLock(db);
     const ending = retract(noteId, second);
-    const waiting = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-    await until(async () => (await db.query(waiting)).rows.length >= 2);
+    await until(async () => (await db.query(WAITING)).rows.length >= 2);
     await holder.query('COMMIT');
     holder.release();
     const answers = [(await keeping).status, (await ending).status];

@@ -1,7 +1,7 @@
 import { regionContains } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
-import { levelOfValue, outranks, readDimensions, worst } from './dimension-level.js';
+import { isWorseValue, levelOfValue, outranks, readDimensions, worst } from './dimension-level.js';
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
 /** An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence (domain reference 6). */
@@ -46,6 +46,29 @@ export function readRegion(
 /** A lowering is entered one step below the figures, and so tells which level was judged: of a worse one it says nothing. */
 export const isStepBelow = (level: KnownLevel, figures: DestinationLevel): boolean =>
   MILDEST_FIRST[MILDEST_FIRST.indexOf(level) + 1] === figures;
+
+/**
+ * Whether a lowering still speaks of the figures after a change. Those before it count too, as they may have gone stale since the last.
+ * Above extreme there is no level that would tell of a worsening: there every figure does.
+ */
+export function outlasts(
+  { region, dimension, level }: RegionOverride,
+  figures: readonly [before: readonly IndicatorValue[], after: readonly IndicatorValue[]],
+  rules: DestinationRules,
+  today: string,
+): boolean {
+  const [before, after] = figures.map((values) => readRegion(values, [], rules, today, region).find(({ code }) => code === dimension));
+  if (before === undefined || after?.level !== before.level || !isStepBelow(level, after.level)) return false;
+  const wasAsBad = ({ rule, value }: ReadIndicator): boolean =>
+    before.indicators.some(
+      (was) =>
+        was.level === 'extreme' &&
+        was.rule === rule &&
+        was.value.region === value.region &&
+        !isWorseValue(rule, value.value, was.value.value),
+    );
+  return after.level !== 'extreme' || after.indicators.filter((one) => one.level === 'extreme').every(wasAsBad);
+}
 
 const mayConcern = (said: string, region: string | null): boolean => region === null || regionContains(said, region) !== 'no';
 

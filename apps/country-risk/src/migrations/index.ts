@@ -26,6 +26,7 @@ import { UnconfirmedOnce1779200000200 } from './1779200000200-unconfirmed-once.j
 import { EndRequestsLapse1779400000000 } from './1779400000000-end-requests-lapse.js';
 import { IncidentMarks1780100000000 } from './1780100000000-incident-marks.js';
 import { LoweringsAgreedAnew1781600100100 } from './1781600100100-lowerings-agreed-anew.js';
+import { OutdatedLowerings1781700100000 } from './1781700100000-outdated-lowerings.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -61,4 +62,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OwnersFunctions1780800000900,
   ownVoiceMigration('country-risk'),
   LoweringsAgreedAnew1781600100100,
+  OutdatedLowerings1781700100000,
 ];
