@@ -80,6 +80,20 @@ export function factProblems(facts: unknown): FieldProblem[] {
   return problems;
 }
 
+/**
+ * Facts travel unsealed, and words in the place of a code may name somebody. What is `onFile` from before this rule may be repeated, and
+ * is well formed in a message.
+ */
+export function unlistedCodes(stated: Facts, onFile: Facts = {}): FieldProblem[] {
+  return (Object.keys(stated) as FactName[]).flatMap((name) => {
+    const declared: FactDeclaration = FACTS[name];
+    if (declared.kind !== 'set' && declared.kind !== 'text') return [];
+    const taken = [declared.values, onFile[name]].flat();
+    if ([stated[name]].flat().every((code) => taken.includes(code))) return [];
+    return [{ pointer: `/facts/${name}`, rule: 'fact-value', detail: `must be ${oneOf(declared.values)}` }];
+  });
+}
+
 /** The facts that may leave intake: classes B to D without the disclosures kept there. */
 export function travellingFacts(facts: Facts): Facts {
   const kept: readonly string[] = FACTS_KEPT_IN_INTAKE;

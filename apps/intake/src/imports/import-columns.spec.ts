@@ -231,6 +231,8 @@ describe('HTCDS 2.0', () => {
     ],
     [{ isChild: 'yes' }, [['isChild', 'fact-derived']]],
     [{ prs_FirstName: 'A\0' }, [['prs_FirstName', 'text']]],
+    [{ controlMethods: 'DebtBondage; passport kept by her uncle' }, [['controlMethods', 'fact-value']]],
+    [{ education: 'School 4 in Balti' }, [['education', 'fact-value']]],
     [{ yearsAway: 'many' }, [['yearsAway', 'fact-value']]],
   ])('%j is refused at %j', (cells, expected) => {
     expect(refused(row(cells as Record<string, string>))).toEqual(expected);

@@ -1,3 +1,4 @@
+import { unlistedCodes } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, FieldProblem } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { PersonStated } from '../facts/derived-facts.js';
@@ -88,7 +89,11 @@ export function preparedRegistration(
       : [{ pointer: `/persons/${String(index)}/personRef`, rule: 'person-new', detail: 'is given by the system' }],
   );
   const added = addedServicesProblems([], input.addedServices, revision.facts);
-  return { prepared: revision, evidence: referred.evidence, problems: [...referred.problems, ...given, ...added, ...problems] };
+  return {
+    prepared: revision,
+    evidence: referred.evidence,
+    problems: [...referred.problems, ...given, ...added, ...unlistedCodes(input.facts), ...problems],
+  };
 }
 
 export interface PersonAnswer {

@@ -58,6 +58,13 @@ describe('what is on file', () => {
     return revised.next;
   };
 
+  test('words in the place of a code are refused, but for those that the file holds already', () => {
+    const old = { ...onFile, facts: { ...onFile.facts, controlMethods: ['own words'], education: 'some school' } };
+    const refused = (facts: ReturnPatch['facts']) => nextRevision(old, { ...NO_PATCH, facts }, [], TODAY, String).problems;
+    expect(refused({ controlMethods: ['own words', 'DebtBondage'], education: 'some school' })).toEqual([]);
+    expect(refused({ exploitationTypes: ['own words'] })).toMatchObject([{ pointer: '/facts/exploitationTypes', rule: 'fact-value' }]);
+  });
+
   test('half a year after his eighteenth birthday the situation of a child is asked anew, and keeps no bad news out', () => {
     const grown = { identities: new Map([['boy', { ...identity, birthDate: '2007-08-01' }]]), submittedOn: '2025-07-01' };
     expect(next({}, grown).after.facts).toMatchObject({ isChild: 'no' });

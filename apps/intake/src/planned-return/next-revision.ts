@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { unlistedCodes } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
@@ -156,7 +157,7 @@ export function nextRevision(
   today: string,
   refAt: (index: number) => string,
 ): { readonly problems: readonly FieldProblem[]; readonly next: NextRevision } {
-  const problems: FieldProblem[] = [];
+  const problems = unlistedCodes(patch.facts, file.facts);
   const persons = nextPersons(file, patch.persons, refAt, problems);
   const referred = referredEvidence(patch.evidence, persons);
   const former = principalOf(file.persons);

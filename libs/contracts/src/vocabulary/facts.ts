@@ -30,7 +30,7 @@ export type FactDeclaration = Declared &
     | { readonly kind: 'disclosure' }
     | { readonly kind: 'enum'; readonly values: readonly string[] }
     | { readonly kind: 'integer' }
-    // Other codes are taken too, as other systems have them: `values` are those that people choose from.
+    // Only `values` are taken in, but older files and their messages may hold other codes.
     | { readonly kind: 'text'; readonly values: readonly string[] }
     | { readonly kind: 'set'; readonly values: readonly string[] }
     | { readonly kind: 'country' }
