@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import {
+  addDays,
   ArrivalConfirmed,
   AttentionCleared,
   AttentionRaised,
@@ -218,6 +219,19 @@ describe('a rebooked journey', () => {
     expect(await held()).toEqual([true, true]);
     await onFile(file, `destination_region = 'NG-FC'`);
     expect(await held()).toEqual([false, false]);
+  });
+
+  test('nor by the old travel plan once more, and whoever files it is told', async () => {
+    const file = await inTheMorning();
+    const dated = { validFrom: addDays(travelDay, -1), validUntil: addDays(travelDay, 30) };
+    const evidence = [{ kind: 'EV-22', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', ...dated }];
+    const filed = async () => (await intake.send('post', 'olga.officer', `/api/returns/${file.caseRef}/evidence`, { evidence })).body;
+    await onFile(file, `excluded_places = '{NG-ED}'`);
+    expect(await filed()).toMatchObject({ changed: true });
+    await rebook(file, 'NG-FC');
+    expect(await filed()).toMatchObject({ changed: false });
+    await rebook(file, 'NG-ED');
+    expect(await filed()).toMatchObject({ errors: [{ rule: 'on-file' }] });
   });
 
   test('nor by a travel plan that does not count for her', async () => {

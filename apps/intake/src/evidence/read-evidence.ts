@@ -192,7 +192,9 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
   const safeguards = readSafeguards(reading, kinds, fields['safeguards'], `${at}/safeguards`);
   const issuer = reading.field(fields, 'issuer', at, (entry, where) => readIssuer(reading, entry, where, issuerRole));
   const persons = reading.field(fields, 'persons', at, (list, where) =>
-    reading.list(list, where, 40, (name, each) => reading.where(name, each, isPersonName, 'evidence-persons', 'a person key or reference')),
+    reading.list(list, where, 40, (name, each) =>
+      reading.where(name, each, isPersonName, 'evidence-persons', 'a person key or reference')?.toLowerCase(),
+    ),
   );
   const document = reading.field(fields, 'document', at, (text, where) => reading.text(text, where, 200));
   if (outcome === undefined || basis === undefined || issuerRole === undefined || validFrom === undefined) return [];

@@ -34,7 +34,7 @@ export function referredEvidence(
   const referred = evidence.map((record, index) => {
     if (record.persons === undefined) return record;
     const refs = record.persons.map((name, at) => {
-      const ref = byName.get(name.toLowerCase()) ?? byName.get(name);
+      const ref = byName.get(name);
       if (ref === undefined) {
         problems.push({
           pointer: `/evidence/${String(index)}/persons/${String(at)}`,

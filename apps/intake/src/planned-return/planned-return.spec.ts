@@ -1905,6 +1905,23 @@ describe('a paper that is sent again', () => {
     expect((await read()).evidence).toHaveLength(evidence.length);
   });
 
+  test('is known however its persons and its issuer are written', async () => {
+    const { read, send } = await filed();
+    const { personRef } = (await read()).persons[0]!;
+    const { evidenceIds } = await send({ evidence: [{ ...plan(), persons: [personRef] }] });
+    for (const written of [{ persons: [personRef.toUpperCase()] }, { persons: [personRef], issuer: { name: 'A. ISSUER' } }])
+      expect(await send({ evidence: [{ ...plan(), ...written }] })).toMatchObject({ changed: false, evidenceIds });
+  });
+
+  test('alone with another end is refused, but not where its end follows a shorter window', async () => {
+    const { send } = await filed();
+    const { earliest, latest } = baselineWindow(today());
+    const until = (validUntil?: string) => send({ evidence: [{ ...plan(), validUntil }] }, '/evidence');
+    for (const end of [earliest, baselineWindow(latest).latest]) expect(await until(end)).toMatchObject({ errors: [{ rule: 'on-file' }] });
+    await send({ travelWindow: { earliest, latest: earliest } });
+    expect(await until()).toMatchObject({ changed: false });
+  });
+
   test('alone is refused once it counts no more, until the entry that was made under a mistyped country is retracted', async () => {
     const { send, plans } = await filed();
     const again = () => send({ evidence: [plan()] }, '/evidence');

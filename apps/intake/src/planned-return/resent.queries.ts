@@ -1,6 +1,7 @@
 import type { Facts } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
+import type { UnplannedStop } from '../journey/route.js';
 
 /** The facts of the last revision in which she agreed that the authorities of the destination are told (F-CO-09). */
 export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts | undefined> {
@@ -9,6 +10,10 @@ export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts |
     [returnId],
   );
   return rows[0]?.facts;
+}
+
+export function unplannedStops(tx: Tx, returnId: string): Promise<UnplannedStop[]> {
+  return tx.query('SELECT stop, place FROM unplanned_stops($1)', [returnId]);
 }
 
 /** In base64. */

@@ -2,15 +2,18 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EvidenceRecord, FieldProblem } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
+import { issuerIdentity } from '../evidence/issuer-identity.js';
+import type { Issuer } from '../evidence/read-evidence.js';
 import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { isAtRisk } from '../journey/route.js';
 import { hasLapsed, nextFacts } from './asked-anew.js';
 import { evidenceOnFile } from './evidence-on-file.js';
 import { referredEvidence } from './new-registration.js';
 import { personOnFile } from './next-revision.js';
 import type { CaseFile } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
-import { factsWhenAgreed, sealedSources } from './resent.queries.js';
+import { factsWhenAgreed, sealedSources, unplannedStops } from './resent.queries.js';
 import type { Change } from './warning.service.js';
 
 const LAPSED_YES: FieldProblem = {
@@ -22,7 +25,7 @@ const ON_FILE: FieldProblem = {
   pointer: '/evidence',
   rule: 'on-file',
   detail:
-    'is on file already, and does not count for the return as it is now: add a newer one, or retract it first if it was made for the present plan',
+    'is on file already, with another end or not for the return as it is now: add a newer one, or retract it first if it was made for the present plan',
 };
 
 /** A request without what it merely repeats. */
@@ -45,7 +48,8 @@ export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: Case
   const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
   const originals = await originalsOf(tx, change, caller, vault);
   const evidence = patch.evidence.filter((_, index) => originals[index] === undefined);
-  const isFiledInVain = Object.keys(patch.facts).length === 0 && !stillCount(file, originals);
+  const isFiledInVain =
+    Object.keys(patch.facts).length === 0 && (!stillCount(file, originals) || (await needsNewPlan(tx, change, originals)));
   return {
     patch: { ...patch, facts: isLapsed ? others : patch.facts, evidence },
     originals,
@@ -61,6 +65,18 @@ function stillCount(file: CaseFile, evidenceIds: News['originals']): boolean {
   return originals.every((record) => counting.has(sayingOf(record)));
 }
 
+/** Whether a travel plan is sent again for what the one on file does not do: end on another day, or provide for a stop at risk. */
+async function needsNewPlan(tx: Tx, { returnId, file, patch }: Change, originals: News['originals']): Promise<boolean> {
+  const ends = patch.evidence.flatMap(({ validUntil }, index) => {
+    const original = file.evidence.find(({ evidenceId }) => evidenceId === originals[index]);
+    return original?.kind === 'EV-22' ? [{ sent: validUntil ?? '', kept: original.validUntil ?? '' }] : [];
+  });
+  if (ends.length === 0) return false;
+  // An end that is left out follows the window, which may be shorter by now.
+  const isCorrected = ends.some(({ sent, kept }) => sent > kept || (sent < kept && sent !== file.travelWindow?.latest));
+  return isCorrected || (await unplannedStops(tx, returnId)).some(isAtRisk);
+}
+
 /** An id for each record of the request in its order, then those of records that the change brought along. */
 export function withOriginals({ originals }: News, addedIds: readonly string[]): string[] {
   const left = [...addedIds];
@@ -70,8 +86,10 @@ export function withOriginals({ originals }: News, addedIds: readonly string[]):
 /** Without the end of a travel plan, which follows the window unless it is given. */
 function sayingOf({ kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards = [], persons = [] }: EvidenceRecord) {
   const end = kind === 'EV-22' ? null : validUntil;
-  return JSON.stringify([kind, outcome, basis, issuerRole, validFrom, end, safeguards.toSorted(), persons.toSorted()]);
+  return JSON.stringify([kind, outcome, basis, issuerRole, validFrom, end, [...new Set(safeguards)].sort(), persons.toSorted()]);
 }
+
+const whoIs = (issuer: Issuer | undefined) => issuer && [issuerIdentity(issuer), issuer.partnerId];
 
 /** A finding is heard every time, and a paper of today may be a second one, made after a change of this morning. */
 async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, caller: Caller, vault: CaseVault | undefined) {
@@ -85,12 +103,12 @@ async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, cal
     evidenceId,
     paper: [
       alike.get(evidenceId),
-      issuer === null ? undefined : unlessLost(() => vault?.open(`issuer:${evidenceId}`, Buffer.from(issuer, 'base64'))),
+      issuer === null ? undefined : whoIs(unlessLost(() => vault?.open(`issuer:${evidenceId}`, Buffer.from(issuer, 'base64')))),
       document === null ? undefined : unlessLost(() => vault?.open(`act:${evidenceId}`, Buffer.from(document, 'base64')).document),
     ],
   }));
   return sent.map((record) => {
-    const again = [sayingOf(record), record.issuer, record.document];
+    const again = [sayingOf(record), whoIs(record.issuer), record.document];
     return onFile.find(({ paper }) => isDeepStrictEqual(paper, again))?.evidenceId;
   });
 }
