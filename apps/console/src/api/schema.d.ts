@@ -16492,6 +16492,12 @@ export interface components {
              *     ]
              */
             asked?: string[];
+            /**
+             * @example [
+             *       "appealStatus"
+             *     ]
+             */
+            answeredAnew?: string[];
             persons?: components["schemas"]["PersonBody"][];
             companionsKnown?: boolean;
             correctionOnly?: boolean;

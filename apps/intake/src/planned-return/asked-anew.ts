@@ -10,6 +10,31 @@ interface OnFile {
   readonly travelWindow: TravelWindow | null;
 }
 
+/** What the changes below ask anew, with the answers that would let the return go on. */
+const CLEARING: Readonly<Partial<Record<FactName, readonly unknown[]>>> = {
+  familyInHostCountry: ['no'],
+  pregnancy: ['early'],
+  responsibleStateTransfer: ['yes'],
+  consentStatus: ['given'],
+  consentUnderstood: ['yes'],
+  shareWithPartner: ['yes'],
+  shareWithOriginAuthorities: ['yes'],
+  monitoringChoice: ['accepted'],
+  identificationChallenge: ['none', 'exhausted'],
+  appealStatus: ['none', 'exhausted'],
+  reflectionStatus: ['waived'],
+  remedyStatus: ['waived'],
+  documentMarking: ['no'],
+};
+
+const clears = (facts: Facts, name: FactName): boolean => CLEARING[name]?.includes(facts[name]) === true;
+
+/** Such answers of a request that it does not call new. Where the file denies a pregnancy, an early one is bad news. */
+export function mayBeRepeated(onFile: Facts, { facts, answeredAnew = [] }: ReturnPatch): FactName[] {
+  const warns = (name: FactName): boolean => name === 'pregnancy' && onFile.pregnancy === 'no';
+  return (Object.keys(facts) as FactName[]).filter((name) => clears(facts, name) && !warns(name) && !answeredAnew.includes(name));
+}
+
 /** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
 export const SAID_OF_ALL = 'familyInHostCountry';
 
@@ -66,14 +91,13 @@ const hasNoDecision = ({ returnDecision }: Facts): boolean => returnDecision ===
  */
 export function ofEarlierSituation({ facts: before, onceOtherwise }: Situated, after: Facts): FactName[] {
   const becomes = (name: FactName, value: string): boolean => after[name] === value && before[name] !== value;
-  const still = (name: FactName, ...values: unknown[]): FactName[] =>
-    after[name] === before[name] && values.includes(after[name]) ? [name] : [];
+  const still = (name: FactName): FactName[] => (after[name] === before[name] && clears(after, name) ? [name] : []);
   const turnsForced = becomes('returnBasis', 'forced') && onceOtherwise.includes('returnBasis');
   const isAnotherDocument = before.travelDocument !== undefined && before.travelDocument !== after.travelDocument;
   return [
-    ...(becomes('identificationStatus', 'refused') ? still('identificationChallenge', 'none', 'exhausted') : []),
-    ...(hasNoDecision(before) && !hasNoDecision(after) ? still('appealStatus', 'none', 'exhausted') : []),
-    ...(turnsForced ? [...still('reflectionStatus', 'waived'), ...still('remedyStatus', 'waived')] : []),
-    ...(isAnotherDocument ? still('documentMarking', 'no') : []),
+    ...(becomes('identificationStatus', 'refused') ? still('identificationChallenge') : []),
+    ...(hasNoDecision(before) && !hasNoDecision(after) ? still('appealStatus') : []),
+    ...(turnsForced ? [...still('reflectionStatus'), ...still('remedyStatus')] : []),
+    ...(isAnotherDocument ? still('documentMarking') : []),
   ];
 }

@@ -191,6 +191,8 @@ export class PatchBody {
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) facts?: object;
   /** Facts that somebody was asked for and nobody knows: they stay unknown, and no revision is made for it. */
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) asked?: string[];
+  /** For machines: those of `facts` that somebody has answered again as before. Never sent by routine. */
+  @ApiPropertyOptional({ type: [String], example: ['appealStatus'] }) answeredAnew?: string[];
   /** An `identity` with a name, birth date or number replaces the one on file, but for `contact.safeWay` and `inDoubt`, which stay. */
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
   /** Where only the person is named: `true`, nobody travels along; `false`, children may. Left out, it stays as it is. */

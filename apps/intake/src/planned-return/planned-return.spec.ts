@@ -1934,6 +1934,44 @@ describe('a paper that is sent again', () => {
   });
 });
 
+describe('an answer that a case system repeats', () => {
+  async function synced(facts: Parameters<typeof baselineFacts>[0]) {
+    const path = `/api/returns/${(await registered(baseline({ facts: baselineFacts(facts) }))).caseRef}`;
+    const read = async (): Promise<ReturnView> => (await http.get(path).set(await as('olga.officer'))).body;
+    const by = (claims: Record<string, unknown>) => async (body: object) => {
+      const authorization = `Bearer ${await intake.issuer.forgedToken('olga.officer', { claims })}`;
+      const headers = { authorization, 'idempotency-key': randomUUID(), 'if-match': `"${String((await read()).revision)}"` };
+      const answer = await http.patch(path).set(headers).send(body);
+      return answer.ok ? (await read()).facts : answer.body.errors;
+    };
+    return { sync: by({ machine: true }), enter: by({}) };
+  }
+
+  test('is none to a new decision and keeps no bad news out, until it is named as answered anew', async () => {
+    const { sync, enter } = await synced({ returnDecision: 'annulled', appealStatus: 'exhausted' });
+    const facts = { returnDecision: 'enforceable', appealStatus: 'exhausted' };
+    const refusal = [{ pointer: '#/facts/appealStatus', rule: 'answer-anew' }];
+    await sync({ facts });
+    expect(await sync({ facts })).toMatchObject(refusal);
+    const warned = await sync({ facts: { ...facts, threatsReceived: 'yes' } });
+    expect([warned.threatsReceived, warned.appealStatus]).toEqual(['yes', undefined]);
+    await enter({ facts: { appealStatus: 'time-limit-running' } });
+    expect(await sync({ facts })).toMatchObject(refusal);
+    expect(await sync({ facts, answeredAnew: ['appealStatus'] })).toMatchObject(facts);
+    expect(await sync({ facts })).toMatchObject(facts);
+  });
+
+  test('is none for the later days that come with it; a person’s is taken, and so is one that warns', async () => {
+    const facts = { pregnancy: 'early' };
+    const { sync, enter } = await synced(facts);
+    const moved = await sync({ facts, travelWindow: baselineWindow(baselineWindow(today()).latest) });
+    expect([moved.selfHarmRisk, moved.pregnancy]).toEqual(['no', undefined]);
+    expect(await enter({ facts })).toMatchObject(facts);
+    expect(await enter({ facts: { pregnancy: 'no' } })).toMatchObject({ pregnancy: 'no' });
+    expect(await sync({ facts })).toMatchObject(facts);
+  });
+});
+
 describe('consents and invitations', () => {
   const consent = async (caseRef: string, body: Record<string, unknown>, user: DemoUserName = 'olga.officer') =>
     http

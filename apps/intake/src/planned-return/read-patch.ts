@@ -17,6 +17,8 @@ export interface ReturnPatch {
   readonly unknown: readonly FactName[];
   /** What somebody was asked and nobody knows: it stays unknown, and that it was asked is on record. */
   readonly asked: readonly FactName[];
+  /** Facts that a case system does not merely repeat. */
+  readonly answeredAnew?: readonly FactName[];
   readonly travelWindow?: TravelWindow | null;
   readonly persons?: readonly PersonInput[];
   /** With `persons`: whether they are everybody who travels. Who only corrects a name has not said so. */
@@ -36,6 +38,7 @@ export interface ReturnPatch {
 const FIELDS = [
   'facts',
   'asked',
+  'answeredAnew',
   'travelWindow',
   'persons',
   'companionsKnown',
@@ -46,7 +49,7 @@ const FIELDS = [
   'act',
 ];
 /** What those who look after one person may change: what they establish, with its evidence. */
-const OUTSIDERS_FIELDS = ['facts', 'asked', 'evidence', 'act'];
+const OUTSIDERS_FIELDS = ['facts', 'asked', 'answeredAnew', 'evidence', 'act'];
 /** Records are added without a revision read, and what changes beside a finding is taken for its effect and for nobody's warning. */
 export const EVIDENCE_FIELDS = ['evidence', 'act'];
 
@@ -105,6 +108,7 @@ export function readPatch(
   return {
     ...(reading.field(fields, 'facts', '', (facts, at) => splitFacts(reading, facts, at, context)) ?? { facts: {}, unknown: [] }),
     asked: [...new Set(reading.field(fields, 'asked', '', (list, at) => readAsked(reading, list, at, context)))],
+    answeredAnew: reading.field(fields, 'answeredAnew', '', (list, at) => readAsked(reading, list, at, context)) ?? [],
     ...(travelWindow === undefined ? {} : { travelWindow }),
     ...(persons === undefined ? {} : { persons }),
     ...(typeof fields['companionsKnown'] === 'boolean' ? { companionsKnown } : {}),

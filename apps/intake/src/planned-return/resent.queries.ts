@@ -1,4 +1,4 @@
-import type { Facts } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import type { UnplannedStop } from '../journey/route.js';
@@ -10,6 +10,17 @@ export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts |
     [returnId],
   );
   return rows[0]?.facts;
+}
+
+/** Those of `names` that any revision so far has held as they are `stated`. */
+export async function heldBefore(tx: Tx, returnId: string, names: readonly FactName[], stated: Facts): Promise<FactName[]> {
+  if (names.length === 0) return [];
+  const rows = await tx.query<{ name: FactName }[]>(
+    `SELECT name FROM unnest($2::text[]) f (name)
+      WHERE EXISTS (SELECT FROM return_revision v WHERE v.return_id = $1 AND v.facts -> f.name = $3::jsonb -> f.name)`,
+    [returnId, names, JSON.stringify(stated)],
+  );
+  return rows.map(({ name }) => name);
 }
 
 export function unplannedStops(tx: Tx, returnId: string): Promise<UnplannedStop[]> {

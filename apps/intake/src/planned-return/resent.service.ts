@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { EvidenceRecord, FieldProblem } from '@safeguard/contracts';
+import type { EvidenceRecord, FactName, FieldProblem } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { issuerIdentity } from '../evidence/issuer-identity.js';
@@ -7,13 +7,13 @@ import type { Issuer } from '../evidence/read-evidence.js';
 import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { isAtRisk } from '../journey/route.js';
-import { hasLapsed, nextFacts } from './asked-anew.js';
+import { hasLapsed, mayBeRepeated, nextFacts } from './asked-anew.js';
 import { evidenceOnFile } from './evidence-on-file.js';
 import { referredEvidence } from './new-registration.js';
 import { personOnFile } from './next-revision.js';
 import type { CaseFile } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
-import { factsWhenAgreed, sealedSources, unplannedStops } from './resent.queries.js';
+import { factsWhenAgreed, heldBefore, sealedSources, unplannedStops } from './resent.queries.js';
 import type { Change } from './warning.service.js';
 
 const LAPSED_YES: FieldProblem = {
@@ -21,6 +21,11 @@ const LAPSED_YES: FieldProblem = {
   rule: 'consent-anew',
   detail: 'was agreed for another country, or before the person counted as a child: record a new consent (CN-03)',
 };
+const oldAnswer = (name: FactName): FieldProblem => ({
+  pointer: `/facts/${name}`,
+  rule: 'answer-anew',
+  detail: 'repeats an answer that the file holds no more: ask again, and name it in answeredAnew if it is still so',
+});
 const ON_FILE: FieldProblem = {
   pointer: '/evidence',
   rule: 'on-file',
@@ -39,22 +44,30 @@ export interface News {
 
 /**
  * A case system sends all that it has, beside bad news too, so nothing is refused here. Taken as new, an old paper would count for another
- * country, other days or a further person, and a yes to telling one State for the next (SG-42).
+ * country, other days or a further person, a yes to telling one State for the next (SG-42), and an exhausted appeal for a new decision.
  */
 export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: CaseVault | undefined): Promise<News> {
-  const { returnId, file, patch } = change;
-  const { shareWithOriginAuthorities, ...others } = patch.facts;
-  const then = shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
-  const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
+  const { file, patch } = change;
+  const { facts, problems } = await newAnswers(tx, change, caller);
   const originals = await originalsOf(tx, change, caller, vault);
   const evidence = patch.evidence.filter((_, index) => originals[index] === undefined);
   const isFiledInVain =
     Object.keys(patch.facts).length === 0 && (!stillCount(file, originals) || (await needsNewPlan(tx, change, originals)));
   return {
-    patch: { ...patch, facts: isLapsed ? others : patch.facts, evidence },
+    patch: { ...patch, facts, evidence },
     originals,
-    problems: [...(isLapsed ? [LAPSED_YES] : []), ...(isFiledInVain ? [ON_FILE] : [])],
+    problems: [...problems, ...(isFiledInVain ? [ON_FILE] : [])],
   };
+}
+
+/** An answer that still stands is left out too: this very request may be the one that asks it anew. */
+async function newAnswers(tx: Tx, { returnId, file, patch }: Change, { machine }: Caller) {
+  const then = patch.facts.shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
+  const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
+  const facts = nextFacts(patch.facts, {}, isLapsed ? ['shareWithOriginAuthorities'] : []);
+  const repeated = machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file.facts, { ...patch, facts }), facts) : [];
+  const gone = repeated.filter((name) => file.facts[name] !== facts[name]);
+  return { facts: nextFacts(facts, {}, repeated), problems: [...(isLapsed ? [LAPSED_YES] : []), ...gone.map(oldAnswer)] };
 }
 
 /** Whether each counts as it reads: one that names nobody, for everybody. */
