@@ -26,7 +26,7 @@ import {
   SELIM,
   sign,
 } from '../../test/case-file.js';
-import type { CaseFile, Given, IntakeRole, Signer } from '../../test/case-file.js';
+import type { CaseFile, Given, IntakeRole, SignatureGiven, Signer } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { SUSPEND_WHAT_FELL } from './1768000004000-other-sides.js';
 import { MIGRATIONS } from './index.js';
@@ -105,6 +105,24 @@ const inTransaction = async (client: pg.Client, work: () => Promise<unknown>, be
     throw error;
   }
 };
+
+/** A row of the case, with an act of its own. */
+async function record({ returnId }: CaseFile, table: string, row: object): Promise<string> {
+  const whole = { ...row, return_id: returnId, act_id: await act(acts, returnId, 'revise') };
+  const columns = Object.keys(whole).join();
+  await acts.query(`INSERT INTO ${table} (${columns}) SELECT ${columns} FROM json_populate_record(NULL::${table}, $1)`, [whole]);
+  return whole.act_id;
+}
+
+async function reconfirm(
+  file: CaseFile,
+  continues: string,
+  confirmedBy = OMAR,
+  about: { revision?: number; digest?: string } = {},
+): Promise<string> {
+  await becomes(acts, confirmedBy);
+  return insertApproval(acts, file, await act(acts, file.returnId, 'reconfirm'), { kind: 'reconfirmed', continues, confirmedBy, ...about });
+}
 
 describe('an honest approval passes', () => {
   test('standard level: one officer', async () => {
@@ -203,6 +221,30 @@ describe('what is missing or open stands in the way', () => {
     await refused(approve(acts, file, [SARA, SELIM]), file, obstacle);
   });
 
+  test.each([
+    ['has run out', `valid_until = now()`],
+    ['begins after the first day of travel', `covers_from = '${dayFromNow(22)}'`],
+    ['ends before the last', `covers_to = '${dayFromNow(22)}'`],
+    ['is for another country', `country = 'GH'`],
+    ['is for another region', `region = 'NG-LA'`],
+  ])('a promise that %s covers nothing (G-06)', async (_, difference) => {
+    const file = await given();
+    await outside.query(`UPDATE return_revision SET destination_region = 'NG-ED' WHERE return_id = $1`, [file.returnId]);
+    await outside.query(`UPDATE support_confirmation SET ${difference} WHERE return_id = $1`, [file.returnId]);
+    await refused(approve(acts, file), file, /G-06/);
+  });
+
+  test('the return is a draft', async () => {
+    const file = await given();
+    await inTransaction(outside, async () => {
+      await outside.query('SET LOCAL session_replication_role = replica');
+      await outside.query(`UPDATE planned_return SET state = 'draft', revision = 0, submitted_at = NULL WHERE return_id = $1`, [
+        file.returnId,
+      ]);
+    });
+    await refused(approve(acts, file, [OLGA], { revision: 0 }), file, /not cleared: G-02, G-06/);
+  });
+
   test('an objection stands (G-07), is upheld, and is answered by new evidence and the word of somebody who signed nothing', async () => {
     const file = await given();
     const objectionId = randomUUID();
@@ -259,13 +301,8 @@ describe('what is missing or open stands in the way', () => {
     await expect(resolve(SARA)).rejects.toThrow(/does not resolve/);
     await resolve(SELIM);
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
-    const reconfirm = async (signer: Signer): Promise<string> => {
-      await becomes(acts, signer);
-      const actId = await act(acts, file.returnId, 'reconfirm');
-      return insertApproval(acts, file, actId, { kind: 'reconfirmed', continues: approvalId, confirmedBy: signer });
-    };
-    await expect(reconfirm(SELIM)).rejects.toThrow(/separation-of-duties/);
-    await reconfirm(OMAR);
+    await expect(reconfirm(file, approvalId, SELIM)).rejects.toThrow(/separation-of-duties/);
+    await reconfirm(file, approvalId, OMAR);
     await expect(resolve(OMAR)).rejects.toThrow(/does not resolve/);
   });
 
@@ -311,6 +348,30 @@ describe('signatures (G-01)', () => {
   ])('%s is not enough', async (_, differences, signers) => {
     const file = await given(differences);
     await refused(approve(acts, file, signers), file, /G-01/);
+  });
+
+  test.each<[string, SignatureGiven, RegExp]>([
+    ['as the second without a first', { step: 'second' }, /not cleared: G-01$/],
+    ['in an attempt that is not the next', { attempt: 2 }, /not cleared: attempt$/],
+    ['for another review with the same outcome', { reviewId: randomUUID() }, /not cleared: outcome-changed$/],
+  ])('nobody signs %s', async (_, signature, obstacle) => {
+    const file = await given();
+    await refused(sign(acts, file, SARA, signature), file, obstacle);
+  });
+
+  test.each(['EV-01', 'EV-34'])('an approval falls when its signer files an own %s afterwards', async (kind) => {
+    const file = await given();
+    await approve(acts, file);
+    await inTransaction(acts, async () => {
+      await revise(acts, file.returnId, 2, { additive: true });
+      const paper = { kind, outcome: 'favourable', basis: 'issued', issuer_role: 'assessor', issuer_user: OLGA.user, valid_from: 'today' };
+      await record(file, 'evidence', { ...paper, evidence_id: randomUUID(), revision: 2 });
+      await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+    });
+    await addReview(projections, file, { revision: 2, version: 2 });
+    await addRequest(projections, file.returnId, 2, EIGHT);
+    const { rows } = await outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [file.returnId]);
+    expect(rows).toEqual([{ causes: ['G-01', 'separation-of-duties'] }]);
   });
 
   test('a signature without reasons is refused', async () => {
@@ -698,6 +759,23 @@ describe('with the role that records acts', () => {
     await expect(revise(acts, file.returnId, 2, { additive: true, window: [dayFromNow(10), dayFromNow(12)] })).rejects.toThrow(/additive/);
   });
 
+  test.each(
+    [
+      { persons: [{ personRef: randomUUID(), role: 'accompanying' }] },
+      { added_services: ['SV-03'] },
+      { excluded_places: ['NG-ED'] },
+      { revision: 3 },
+    ].map((change) => [Object.keys(change).join(), change] as const),
+  )('nor with other %s', async (_, change) => {
+    const file = await given();
+    const { rows } = await outside.query(`SELECT to_jsonb(v) - 'own_wish' AS first FROM return_revision v WHERE return_id = $1`, [
+      file.returnId,
+    ]);
+    const same = { ...rows[0].first, revision: 2, additive: true };
+    await expect(record(file, 'return_revision', { ...same, ...change })).rejects.toThrow(/not additive/);
+    await record(file, 'return_revision', same);
+  });
+
   test('a revision does not go back to the one that was cleared', async () => {
     const file = await given();
     await revise(acts, file.returnId, 2, { ownWish: false });
@@ -705,6 +783,8 @@ describe('with the role that records acts', () => {
     await expect(acts.query('UPDATE planned_return SET revision = 1 WHERE return_id = $1', [file.returnId])).rejects.toThrow(
       /only goes up/,
     );
+    const redated = acts.query('UPDATE planned_return SET submitted_at = now() WHERE return_id = $1', [file.returnId]);
+    await expect(redated).rejects.toThrow(/a submission stays/);
   });
 
   test('an approved case does not slip into a new revision approved', async () => {
@@ -995,11 +1075,15 @@ describe('carrying an approval on (ruling 15)', () => {
 
   test('an additive revision that needs a further service suspends until it is confirmed and re-confirmed by a decision', async () => {
     const file = await given();
-    await approve(acts, file);
+    const approvalId = await approve(acts, file);
     await revised(file, true);
-    await addReview(projections, file, { revision: 2, version: 2 });
+    const reviewId = await addReview(projections, file, { revision: 2, version: 2 });
     await addRequest(projections, file.returnId, 2, [...EIGHT, 'SV-19']);
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
+    await addConfirmation(projections, file.returnId, ['SV-19']);
+    await expect(reconfirm({ ...file, reviewId }, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/not cleared: services-changed$/);
+    await approve(acts, { ...file, reviewId }, [OMAR], { revision: 2 });
+    expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
   test('nobody writes the carried row by hand for an outcome it was not given for', async () => {
@@ -1021,20 +1105,21 @@ describe('carrying an approval on (ruling 15)', () => {
       file.confirmationId,
     ]);
     expect(await seen(file)).toMatchObject({ state: 'suspended' });
-    const reconfirm = async (signer: Signer = OMAR): Promise<string> => {
-      await becomes(acts, signer);
-      return insertApproval(acts, file, await act(acts, file.returnId, 'reconfirm'), {
-        kind: 'reconfirmed',
-        continues: approvalId,
-        confirmedBy: signer,
-      });
-    };
-    await expect(reconfirm()).rejects.toThrow(/G-06/);
+    await expect(reconfirm(file, approvalId)).rejects.toThrow(/G-06/);
     await addConfirmation(projections, file.returnId, EIGHT);
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
-    await reconfirm();
+    await reconfirm(file, approvalId);
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
+  });
+
+  test('a re-confirmation names the present revision, the present review and the last approval', async () => {
+    const file = await given();
+    const first = await approve(acts, file);
+    const last = await reconfirm(file, first);
+    await expect(reconfirm(file, last, OMAR, { revision: 2 })).rejects.toThrow(/not cleared: revision$/);
+    await expect(reconfirm({ ...file, reviewId: randomUUID() }, last)).rejects.toThrow(/not cleared: outcome-changed$/);
+    await expect(reconfirm(file, first)).rejects.toThrow(/not cleared: continues$/);
   });
 
   test('after a revision that changes something only a decision helps', async () => {
@@ -1044,11 +1129,7 @@ describe('carrying an approval on (ruling 15)', () => {
     const reviewId = await addReview(projections, file, { revision: 2, version: 2 });
     await addRequest(projections, file.returnId, 2, EIGHT);
     const now = { ...file, reviewId };
-    await becomes(acts, OMAR);
-    const actId = await act(acts, file.returnId, 'reconfirm');
-    await expect(
-      insertApproval(acts, now, actId, { kind: 'reconfirmed', revision: 2, continues: approvalId, confirmedBy: OMAR }),
-    ).rejects.toThrow(/revised-since-decision/);
+    await expect(reconfirm(now, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/revised-since-decision/);
     await approve(acts, now, [OMAR], { revision: 2 });
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
@@ -1066,11 +1147,7 @@ describe('carrying an approval on (ruling 15)', () => {
     await revised(file, true);
     const now = { ...file, reviewId: await addReview(projections, file, { revision: 2, version: 2 }) };
     await addRequest(projections, file.returnId, 2, EIGHT);
-    await becomes(acts, OMAR);
-    const actId = await act(acts, file.returnId, 'reconfirm');
-    await expect(
-      insertApproval(acts, now, actId, { kind: 'reconfirmed', revision: 2, continues: approvalId, confirmedBy: OMAR }),
-    ).rejects.toThrow(/not cleared: G-01, refused-since-decision$/);
+    await expect(reconfirm(now, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/not cleared: G-01, refused-since-decision$/);
     await expect(approve(acts, now, [OMAR], { revision: 2 })).rejects.toThrow(/not cleared: G-01$/);
     await approve(acts, now, [OMAR, SARA], { revision: 2 });
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
@@ -1081,11 +1158,7 @@ describe('carrying an approval on (ruling 15)', () => {
     const approvalId = await approve(acts, file);
     const digest = 'e'.repeat(64);
     const now = { ...file, reviewId: await addReview(projections, file, { version: 2, level: 'elevated', factors: ['RF-02?'], digest }) };
-    await becomes(acts, OMAR);
-    const actId = await act(acts, file.returnId, 'reconfirm');
-    await expect(
-      insertApproval(acts, now, actId, { kind: 'reconfirmed', continues: approvalId, confirmedBy: OMAR, digest }),
-    ).rejects.toThrow(/not cleared: unanswered$/);
+    await expect(reconfirm(now, approvalId, OMAR, { digest })).rejects.toThrow(/not cleared: unanswered$/);
     await approve(acts, now, [OMAR], { attempt: 2, digest, answers: [{ code: 'RF-02', text: 'Answered in plain words.' }] });
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
@@ -1098,11 +1171,7 @@ describe('carrying an approval on (ruling 15)', () => {
       file.returnId,
     ]);
     await addConfirmation(projections, file.returnId, required);
-    await becomes(acts, OMAR);
-    const actId = await act(acts, file.returnId, 'reconfirm');
-    await expect(insertApproval(acts, file, actId, { kind: 'reconfirmed', continues, confirmedBy: OMAR })).rejects.toThrow(
-      /not cleared: housed-elsewhere$/,
-    );
+    await expect(reconfirm(file, continues)).rejects.toThrow(/not cleared: housed-elsewhere$/);
   });
 
   test('at a high level a re-confirmation takes a senior officer', async () => {
@@ -1112,23 +1181,15 @@ describe('carrying an approval on (ruling 15)', () => {
       file.returnId,
       approvalId,
     ]);
-    const reconfirm = async (signer: Signer): Promise<string> => {
-      await becomes(acts, signer);
-      return insertApproval(acts, file, await act(acts, file.returnId, 'reconfirm'), {
-        kind: 'reconfirmed',
-        continues: approvalId,
-        confirmedBy: signer,
-      });
-    };
-    await expect(reconfirm(OMAR)).rejects.toThrow(/G-01/);
-    await reconfirm(SELIM);
+    await expect(reconfirm(file, approvalId, OMAR)).rejects.toThrow(/G-01/);
+    await reconfirm(file, approvalId, SELIM);
     expect(await seen(file)).toMatchObject({ standing: 1 });
   });
 
   test('a refusal, a withdrawal and a closing end the approval for good: what re-opens needs a word again', async () => {
     for (const end of ['withdrawal', 'closing']) {
       const file = await given();
-      await approve(acts, file);
+      const approvalId = await approve(acts, file);
       const actId = await act(acts, file.returnId, end === 'closing' ? 'close' : 'withdraw');
       await acts.query(
         end === 'closing'
@@ -1137,18 +1198,12 @@ describe('carrying an approval on (ruling 15)', () => {
         [file.returnId, actId],
       );
       expect(await seen(file)).toMatchObject({ standing: 0 });
+      await expect(reconfirm(file, approvalId)).rejects.toThrow(/not cleared: ended$/);
     }
   });
 });
 
 describe('what the guard reads is not changed behind it', () => {
-  /** A row of the case, with an act of its own. */
-  async function record({ returnId }: CaseFile, table: string, row: object): Promise<string> {
-    const whole = { ...row, return_id: returnId, act_id: await act(acts, returnId, 'revise') };
-    const columns = Object.keys(whole).join();
-    await acts.query(`INSERT INTO ${table} (${columns}) SELECT ${columns} FROM json_populate_record(NULL::${table}, $1)`, [whole]);
-    return whole.act_id;
-  }
   const called = (client: pg.Client, { returnId }: CaseFile, state: string): Promise<unknown> =>
     client.query('UPDATE planned_return SET state = $2 WHERE return_id = $1', [returnId, state]);
   async function objected(file: CaseFile): Promise<string> {
@@ -1237,8 +1292,17 @@ describe('what the guard reads is not changed behind it', () => {
 
   test('a case changes its authority by a hand-over alone', async () => {
     const own = await connections.open('intake_acts', { organisation: 'authority-east' });
-    await givenCase(own, projections, { organisation: 'authority-east' });
+    const { returnId } = await givenCase(own, projections, { organisation: 'authority-east' });
+    await expect(own.query('SELECT hand_over_case($1, gen_random_uuid())', [returnId])).rejects.toThrow(/by an act on record/);
     await expect(own.query(`UPDATE planned_return SET organisation = 'authority-west'`)).rejects.toThrow(/permission denied/);
+  });
+
+  test('a monitor, who sees the case, changes nothing of it', async () => {
+    const monitor = await connections.open('intake_acts', { organisation: 'monitor-rapporteur', roles: 'monitor' });
+    const { returnId } = await given();
+    await expect(monitor.query(`UPDATE planned_return SET team = 'mine' WHERE return_id = $1`, [returnId])).rejects.toThrow(
+      /Neither partners nor monitors/,
+    );
   });
 
   test('no paper is added to, or taken from, a revision that is reviewed or past', async () => {

@@ -240,6 +240,25 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
       ),
     /G-08/,
   ],
+  [
+    'she has withdrawn',
+    async ({ file }) =>
+      acts.query(
+        `INSERT INTO withdrawal (withdrawal_id, return_id, by, withdrawn_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'person', now(), now(), $2)`,
+        [file.returnId, await act(acts, file.returnId, 'withdraw')],
+      ),
+    /ended/,
+  ],
+  [
+    'the approval is suspended, whatever the state says',
+    ({ file, approvalId }) =>
+      acts.query(`INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-08}', now())`, [
+        file.returnId,
+        approvalId,
+      ]),
+    /not-approved/,
+  ],
+  ['the approval is of the revision before', ({ file }) => addPaper({ acts, projections, outside }, file, 'EV-13'), /not-approved/],
   ['G-11 the latest re-check says no', ({ file }) => recheck(file, ['fitness'], { at: hours(-1), outcome: 'fails' }), /G-11/],
   ['G-11 the consent was taken back at the gate', ({ file }) => recheck(file, ['consent'], { at: hours(0), outcome: 'fails' }), /G-11/],
   [
@@ -722,10 +741,21 @@ describe('the hour', () => {
   test.each<[string, string]>([
     ['in the future', hours(2)],
     ['before the window', `${dayFromNow(19)}T12:00:00Z`],
-    ['days ago', hours(-80)],
   ])('a departure %s is refused', async (_, at) => {
     const { file, approvalId } = await ready();
     await refused(depart(file, approvalId, at), file, /departure-time/);
+  });
+
+  test('so is one that is recorded more than 72 hours later', async () => {
+    const { file, approvalId } = await ready({ window: [dayFromNow(21), dayFromNow(26)] });
+    await boarding(hours(73));
+    await refused(depart(file, approvalId), file, /: departure-time$/);
+  });
+
+  test('and one from before the approval that is to cover it', async () => {
+    const file = await givenPerson();
+    await boarding(hours(1));
+    await refused(depart(file, await approve(acts, file)), file, /departure-time/);
   });
 });
 
