@@ -23,7 +23,7 @@ import { ProfileChangeService } from './profile-change.service.js';
 import { readProfile } from './profile.js';
 import type { RegionNote } from './profile.js';
 import { ProfileService } from './profile.service.js';
-import { readRegion } from './region-override.js';
+import { outlasts, readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
 
 const rules = loadRulebook().content.destination;
@@ -187,6 +187,16 @@ describe('a lowering that fell', () => {
   test('is read by an older rulebook as it was then', () => {
     expect([read('high', answered, older), read('moderate', [], older)]).toEqual(['high', 'high']);
   });
+});
+
+test('a lowering falls with a growing count that is extreme in its region alone', () => {
+  const figures = (deaths: number) => [
+    value('ucdp-deaths', deaths),
+    value('ucdp-deaths-per-million', 5),
+    { ...value('ucdp-deaths', 900, 'MX-YUC'), countryThen: 2000 },
+  ];
+  const lowering = override('lower', 'high', { region: 'MX-YUC' });
+  expect([2200, 9000].map((deaths) => outlasts(lowering, [figures(2200), figures(deaths)], rules, TODAY))).toEqual([true, false]);
 });
 
 describe('over HTTP', () => {

@@ -60,15 +60,14 @@ export function outlasts(
   const [before, after] = figures.map((values) => readRegion(values, [], rules, today, region).find(({ code }) => code === dimension));
   if (before === undefined || after?.level !== before.level || !isStepBelow(level, after.level)) return false;
   const wasAsBad = ({ rule, value }: ReadIndicator): boolean =>
-    before.indicators.some(
-      (was) =>
-        was.level === 'extreme' &&
-        was.rule === rule &&
-        was.value.region === value.region &&
-        !isWorseValue(rule, value.value, was.value.value),
-    );
-  return after.level !== 'extreme' || after.indicators.filter((one) => one.level === 'extreme').every(wasAsBad);
+    before.indicators
+      .filter(isExtreme)
+      .some((was) => was.rule === rule && was.value.region === value.region && !isWorseValue(rule, value.value, was.value.value));
+  return after.level !== 'extreme' || after.indicators.filter(isExtreme).every(wasAsBad);
 }
+
+/** Whatever a second indicator says: what a correction adds counts in a region without it. */
+const isExtreme = ({ rule, value, level }: ReadIndicator): boolean => level !== null && levelOfValue(rule, value.value) === 'extreme';
 
 const mayConcern = (said: string, region: string | null): boolean => region === null || regionContains(said, region) !== 'no';
 

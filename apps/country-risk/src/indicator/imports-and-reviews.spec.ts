@@ -246,6 +246,15 @@ describe('imports and the returns they touch', () => {
     expect(await enter(good, { referenceEnd: '2026-10-02' })).toBe(201);
   });
 
+  test('nor does the same rate once more undo a corrected count unseen', async () => {
+    const origin = { publisher: 'p', edition: 'e', referencePeriod: 'r', referenceEnd: '2026-10-01', licence: 'l', source: 'invented' };
+    const enter = async (figure: object) => (await service.enter('/api/countries/PA/indicators', { ...origin, ...figure })).status;
+    const rate = { indicator: 'ucdp-deaths-per-million', value: '8' };
+    await enter(rate);
+    await enter({ indicator: 'ucdp-deaths', value: '5000' });
+    expect([await enter(rate), await enter({ ...rate, valueSeen: '8' })]).toEqual([412, 201]);
+  });
+
   test('a file lowers no level that its preview did not show; one that lowers none is never outdated', async () => {
     const preview = async (deaths: number) =>
       (

@@ -5,11 +5,13 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { dayOf, isCountryCode } from '@safeguard/contracts';
 import { isWorseValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
+import { UNKNOWN_DESTINATION } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { expectedOf, isCounted, readValue } from './indicator-value.js';
 import type { EnteredView, IndicatorEntryDto } from './indicator-entry.dto.js';
+import { loweredLevels } from './lowered-levels.js';
 import { A_COUNT, isCount } from './source/cell.js';
 
 /** Values entered one by one, each with its source. */
@@ -49,15 +51,19 @@ export class IndicatorEntryService {
         checksum: digestOf(canonicalJson({ ...origin, country, value })),
       };
       const changed = await this.changes.change(tx, [country], { cause: 'entry', by: caller }, async () => {
-        const inUse = (await this.profiles.current(tx, [country])).get(country)?.indicators;
-        const replaced = inUse?.find(
+        const profile = (await this.profiles.current(tx, [country])).get(country) ?? UNKNOWN_DESTINATION;
+        const inUse = profile.indicators.find(
           (one) => one.indicator === indicator && one.region === null && one.referenceEnd === referenceEnd,
-        )?.value;
-        if (replaced !== undefined && isWorseValue(rule, replaced, value) && entry.valueSeen !== String(replaced))
+        );
+        // The same rate once more lowers a level too, where its count was corrected since.
+        const reassures =
+          inUse !== undefined &&
+          (isWorseValue(rule, inUse.value, value) || loweredLevels(profile, [row], destination, dayOf(at)).length > 0);
+        if (reassures && entry.valueSeen !== String(inUse.value))
           throw new Problem(
             'revision-changed',
             412,
-            `A worse value of this period is in use, ${String(replaced)}: to replace it, send it as valueSeen.`,
+            `This period reads worse now: look at the country, and send the value in use, ${String(inUse.value)}, as valueSeen.`,
           );
         await this.changes.addIndicators(tx, [row], caller);
       });
