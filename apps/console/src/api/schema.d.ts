@@ -13451,7 +13451,7 @@ export interface paths {
                         "application/json": components["schemas"]["WebhookView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/address-lost` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13544,7 +13544,7 @@ export interface paths {
                         "application/json": components["schemas"]["WebhookSecretView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/address-lost` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -1,8 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { Problem } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { SecretBox } from '../secret/secret-box.service.js';
+import { WebhookSecrets } from './webhook-secrets.service.js';
 import { lockUnsealed, setSealedUrl, storedAddress, webhooksOf } from './webhook.queries.js';
 import type { StoredAddress } from './webhook.queries.js';
 
@@ -17,6 +19,7 @@ export class WebhookAddresses {
   constructor(
     private readonly transactions: Transactions,
     private readonly box: SecretBox,
+    private readonly secrets: WebhookSecrets,
   ) {}
 
   seal(webhookId: string, url: string): Buffer {
@@ -46,16 +49,22 @@ export class WebhookAddresses {
     return new Map((await webhooksOf(tx, organisation, userId)).map((row) => [row.webhookId, this.shown(row)]));
   }
 
-  /** Under the first key. What does not open is kept: its key may come back. */
-  async sealAnew(tx: Tx, stored: StoredAddress): Promise<void> {
+  /** @throws Problem `address-lost`: nothing that its owner does would make it deliver. */
+  required(stored: StoredAddress): string {
     const url = this.shown(stored);
-    if (url !== null) await setSealedUrl(tx, stored.webhookId, this.seal(stored.webhookId, url));
+    if (url === null) throw new Problem('address-lost', 409, 'The key of this address is missing: have it restored, or register anew.');
+    return url;
   }
 
-  /** A portion of what an older version left in the clear. */
+  /** Under the first key. */
+  async sealAnew(tx: Tx, stored: StoredAddress): Promise<void> {
+    await setSealedUrl(tx, stored.webhookId, this.seal(stored.webhookId, this.required(stored)));
+  }
+
+  /** A portion of what an older version left in the clear. Not under a wrong key, with which the only copy would be thrown away. */
   sealOlder(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      const unsealed = await lockUnsealed(tx);
+      const unsealed = (await lockUnsealed(tx)).filter(({ webhookId, secret }) => this.secrets.opens(webhookId, secret));
       for (const stored of unsealed) await this.sealAnew(tx, stored);
       return unsealed.length;
     });

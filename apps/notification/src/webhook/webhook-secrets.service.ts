@@ -36,21 +36,24 @@ export class WebhookSecrets {
     return secret;
   }
 
-  /** Newest first. One on its way out that does not open is left out: a new secret mends a webhook whose key is lost. */
+  /** Newest first. One on its way out that does not open is left out: its key may be retired already. */
   async usable(webhookId: string, at: Date): Promise<string[]> {
     let known = this.remembered.get(webhookId);
     if (known === undefined) {
       known = await this.transactions.run(SYSTEM, (tx) => secretsOf(tx, webhookId));
       this.remembered.set(webhookId, known);
     }
-    const usable = known.filter(({ expiresAt }) => expiresAt === null || expiresAt > at);
-    return usable.flatMap(({ sealed, expiresAt }) => {
-      try {
-        return [this.box.open(placeOf(webhookId), sealed)];
-      } catch (error) {
-        if (expiresAt === null) throw error;
-        return [];
-      }
-    });
+    return known
+      .filter(({ sealed, expiresAt }) => expiresAt === null || (expiresAt > at && this.opens(webhookId, sealed)))
+      .map(({ sealed }) => this.box.open(placeOf(webhookId), sealed));
+  }
+
+  opens(webhookId: string, sealed: Buffer): boolean {
+    try {
+      this.box.open(placeOf(webhookId), sealed);
+      return true;
+    } catch {
+      return false;
+    }
   }
 }

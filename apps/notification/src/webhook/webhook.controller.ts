@@ -46,7 +46,7 @@ export class WebhookController {
   @Allows('subscription.manage')
   @Idempotent()
   @ApiCreatedResponse({ type: WebhookSecretView })
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'address-lost')
   rotate(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<WebhookSecretView> {
     return this.webhooks.rotate(caller, id);
   }
@@ -67,7 +67,7 @@ export class WebhookController {
   @Allows('subscription.manage')
   @Idempotent()
   @ApiOkResponse({ type: WebhookView })
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'address-lost')
   activate(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<WebhookView> {
     return this.webhooks.activate(caller, id);
   }

@@ -58,8 +58,12 @@ export async function storedAddress(tx: Tx, webhookId: string): Promise<StoredAd
   return row;
 }
 
-export function lockUnsealed(tx: Tx): Promise<StoredAddress[]> {
-  return tx.query<StoredAddress[]>(`SELECT ${ADDRESS} FROM webhook WHERE sealed_url IS NULL LIMIT 100 FOR NO KEY UPDATE SKIP LOCKED`);
+/** Each with its present secret, the newest first. */
+export function lockUnsealed(tx: Tx): Promise<(StoredAddress & { readonly secret: Buffer })[]> {
+  return tx.query(
+    `SELECT ${ADDRESS}, s.sealed AS secret FROM webhook w JOIN webhook_secret s USING (webhook_id)
+      WHERE sealed_url IS NULL AND s.expires_at IS NULL ORDER BY s.created_at DESC LIMIT 100 FOR NO KEY UPDATE OF w SKIP LOCKED`,
+  );
 }
 
 export async function setSealedUrl(tx: Tx, webhookId: string, sealedUrl: Buffer): Promise<void> {

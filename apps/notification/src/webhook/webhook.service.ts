@@ -81,6 +81,7 @@ export class WebhookService {
 
   activate(caller: Caller, webhookId: string): Promise<WebhookView> {
     return this.onOwn(caller, webhookId, async (tx, row) => {
+      this.addresses.required(row);
       const active = { state: 'active', disabledAt: null, disabledReason: null } as const;
       await activateWebhook(tx, webhookId);
       await this.log.endFailure(tx, webhookId);

@@ -173,6 +173,15 @@ describe('the address of a webhook', () => {
     expect(receiver.received).toHaveLength(1);
   });
 
+  test('that an older version kept outlasts a start with a wrong key', async () => {
+    const { receiver } = await receiving('mona.monitor');
+    await service.rows('UPDATE webhook SET url = $1, sealed_url = NULL', [receiver.url]);
+    startWith('wrong');
+    await service.due();
+    startWith(oldKey());
+    expect(await listed('webhooks')).toMatchObject([{ url: receiver.url }]);
+  });
+
   test('goes over to a new key with a new secret', async () => {
     const { receiver, path } = await receiving('mona.monitor');
     startWith(`new,${oldKey()}`);
@@ -188,7 +197,8 @@ describe('the address of a webhook', () => {
     const other = await receiving('mona.monitor');
     startWith('wrong');
     expect((await service.call('mona.monitor', 'delete', other.path)).status).toBe(204);
-    await service.call('mona.monitor', 'post', `${path}/secret`);
+    for (const cure of ['secret', 'activation'])
+      expect((await service.call('mona.monitor', 'post', `${path}/${cure}`)).body.type).toBe('/problems/address-lost');
     await service.send(attention());
     for (let hour = 0; hour < 2; hour += 1) {
       await service.due();
