@@ -10,8 +10,10 @@ interface OnFile {
   readonly travelWindow: TravelWindow | null;
 }
 
+type Answers = Readonly<Partial<Record<FactName, readonly unknown[]>>>;
+
 /** What the changes below ask anew, with the answers that would let the return go on. */
-const CLEARING: Readonly<Partial<Record<FactName, readonly unknown[]>>> = {
+const CLEARING: Answers = {
   familyInHostCountry: ['no'],
   pregnancy: ['early'],
   responsibleStateTransfer: ['yes'],
@@ -19,7 +21,7 @@ const CLEARING: Readonly<Partial<Record<FactName, readonly unknown[]>>> = {
   consentUnderstood: ['yes'],
   shareWithPartner: ['yes'],
   shareWithOriginAuthorities: ['yes'],
-  monitoringChoice: ['accepted'],
+  monitoringChoice: ['accepted', 'declined'],
   identificationChallenge: ['none', 'exhausted'],
   appealStatus: ['none', 'exhausted'],
   reflectionStatus: ['waived'],
@@ -29,10 +31,24 @@ const CLEARING: Readonly<Partial<Record<FactName, readonly unknown[]>>> = {
 
 const clears = (facts: Facts, name: FactName): boolean => CLEARING[name]?.includes(facts[name]) === true;
 
-/** Such answers of a request that it does not call new. Where the file denies a pregnancy, an early one is bad news. */
-export function mayBeRepeated(onFile: Facts, { facts, answeredAnew = [] }: ReturnPatch): FactName[] {
-  const warns = (name: FactName): boolean => name === 'pregnancy' && onFile.pregnancy === 'no';
-  return (Object.keys(facts) as FactName[]).filter((name) => clears(facts, name) && !warns(name) && !answeredAnew.includes(name));
+/** What is on file clears as much already: another answer in its place is a correction, or bad news. */
+const CLEARED: Answers = {
+  pregnancy: ['no'],
+  monitoringChoice: ['accepted'],
+  identificationChallenge: ['none', 'exhausted'],
+  appealStatus: ['none', 'exhausted'],
+  reflectionStatus: ['ended'],
+  remedyStatus: ['concluded'],
+};
+
+/** Such answers of a request that it does not call new. */
+export function mayBeRepeated(file: OnFile, { facts, travelWindow = null, answeredAnew = [] }: ReturnPatch): FactName[] {
+  // A pregnancy is a warning too, which becomes that of whoever confirms it.
+  const isNews = (name: FactName): boolean =>
+    facts[name] === file.facts[name]
+      ? name === 'pregnancy' && outgrown(file, travelWindow).length === 0
+      : CLEARED[name]?.includes(file.facts[name]) === true;
+  return (Object.keys(facts) as FactName[]).filter((name) => clears(facts, name) && !isNews(name) && !answeredAnew.includes(name));
 }
 
 /** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */

@@ -1,6 +1,7 @@
 import type { EvidenceKind, EvidenceRecord } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
 import type { Identity } from '../person/identity.js';
+import { mayBeRepeated } from './asked-anew.js';
 import { FieldReading } from './field-reading.js';
 import { identitiesKept, nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
@@ -551,4 +552,18 @@ describe('what is on file', () => {
     expect(exposed({ lgbti: 'not-disclosed', minorityAtRisk: 'not-disclosed' })).toBe('not-disclosed');
     expect(next({}).after.facts.exposedGroup).toBe('not-disclosed');
   });
+});
+
+test.each([
+  ['monitoringChoice', 'declined', 'unknown', true],
+  ['monitoringChoice', 'accepted', 'declined', true],
+  ['monitoringChoice', 'declined', 'accepted', false],
+  ['pregnancy', 'early', 'early', false],
+  ['pregnancy', 'early', 'late', true],
+  ['remedyStatus', 'waived', 'concluded', false],
+  ['appealStatus', 'none', 'exhausted', false],
+  ['appealStatus', 'none', 'none', true],
+])('%s %s over %s may be a mere repetition: %s', (name, stated, held, mayBe) => {
+  const file = { facts: { [name]: held }, persons: [], travelWindow: null };
+  expect(mayBeRepeated(file, { ...NO_PATCH, facts: { [name]: stated } })).toEqual(mayBe ? [name] : []);
 });

@@ -1961,6 +1961,13 @@ describe('an answer that a case system repeats', () => {
     expect(await sync({ facts })).toMatchObject(facts);
   });
 
+  test('keeps no threat out by what was said of it', async () => {
+    const { sync, enter } = await synced({ consentUnderstood: 'unknown' });
+    await enter({ facts: { consentStatus: 'not-asked' } });
+    const facts = { consentStatus: 'given', consentUnderstood: 'yes', threatsReceived: 'yes' };
+    expect(await sync({ facts })).toMatchObject({ consentStatus: 'not-asked', threatsReceived: 'yes' });
+  });
+
   test('is none for the later days that come with it; a person’s is taken, and so is one that warns', async () => {
     const facts = { pregnancy: 'early' };
     const { sync, enter } = await synced(facts);

@@ -65,8 +65,10 @@ async function newAnswers(tx: Tx, { returnId, file, patch }: Change, { machine }
   const then = patch.facts.shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
   const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
   const facts = nextFacts(patch.facts, {}, isLapsed ? ['shareWithOriginAuthorities'] : []);
-  const repeated = machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file.facts, { ...patch, facts }), facts) : [];
+  const repeated = machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file, { ...patch, facts }), facts) : [];
   const gone = repeated.filter((name) => file.facts[name] !== facts[name]);
+  // That she understood is said of that consent, and would contradict a file on which nobody has asked her.
+  if (gone.includes('consentStatus') && facts.consentUnderstood === 'yes') repeated.push('consentUnderstood');
   return { facts: nextFacts(facts, {}, repeated), problems: [...(isLapsed ? [LAPSED_YES] : []), ...gone.map(oldAnswer)] };
 }
 
