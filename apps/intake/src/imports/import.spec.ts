@@ -54,12 +54,12 @@ async function upload(
     .serialize((bytes) => bytes as unknown as string)
     .send(content as string);
 }
-async function apply(jobId: string, query: Record<string, string> = {}): Promise<supertest.Response> {
+async function apply(jobId: string, query: Record<string, string> = {}, body?: object): Promise<supertest.Response> {
   return http
     .post(`/api/jobs/intake/${jobId}/application`)
     .query(query)
     .set(await as())
-    .send();
+    .send(body);
 }
 async function ended(jobId: string): Promise<{ status: string; rows: Record<string, number> }> {
   return until(async () => {
@@ -261,17 +261,26 @@ test('a row that has slipped under a column that is not read is refused; one tha
 });
 
 test('all or nothing: one refused row refuses the file', async () => {
+  const before = await count('planned_return');
   const { body: job } = await upload(HTCDS, 'text/csv', { source: 'whole' });
   const response = await apply(job.jobId, { allOrNothing: 'true' });
   expect([response.status, response.body.type, response.body.refused]).toEqual([409, '/problems/rows-refused', 3]);
   expect((await apply(job.jobId, { allOrNothing: 'perhaps' })).status).toBe(422);
+  const misplaced = await apply(job.jobId, {}, { allOrNothing: true });
+  expect([misplaced.status, misplaced.body.errors]).toMatchObject([422, [{ pointer: '#/allOrNothing', rule: 'unknown-field' }]]);
+
+  const { body: clean } = await upload('fileNumber,destinationCountry\nW-1,AL', 'text/csv', { source: 'whole' });
+  expect((await apply(clean.jobId, { allOrNothing: 'true' }, {})).status).toBe(202);
+  expect(await ended(clean.jobId)).toMatchObject({ status: 'done', rows: { applied: 1 } });
+  expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).body.status).toBe('previewed');
+  expect(await count('planned_return')).toBe(before + 1);
 });
 
 test('a row that is given to nobody is refused in the preview, so that all or nothing holds', async () => {
   const rows = [{ facts: { destinationCountry: 'AL' } }, { facts: { destinationCountry: 'GE' }, responsible: { officer: 'typo' } }];
   const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson', { source: 'nobodys' });
   expect(job.rows).toMatchObject({ read: 2, accepted: 1, refused: 1 });
-  expect((await apply(job.jobId, { allOrNothing: 'true' })).status).toBe(409);
+  expect((await apply(job.jobId, { allOrNothing: 'true' })).body).toMatchObject({ type: '/problems/rows-refused', refused: 1 });
 });
 
 test('so is one whose further number is another case’s, or another row’s', async () => {
@@ -344,10 +353,10 @@ test('CTDC rows: every one a return, nothing invented, enforced where nobody sai
   expect(await intake.said('return.submitted')).toHaveLength(all);
   const { rows } = await intake.outside.query(
     `SELECT count(*) FILTER (WHERE own_wish)::int AS own, count(*) FILTER (WHERE destination_country IS NOT NULL)::int AS there,
-            count(*) FILTER (WHERE facts::text LIKE '%"no"%')::int AS no
+            count(*) FILTER (WHERE facts::text LIKE '%"no"%')::int AS no, count(*)::int AS found
        FROM return_revision JOIN external_reference USING (return_id) WHERE system = 'import:ctdc'`,
   );
-  expect(rows[0]).toEqual({ own: 0, there: 0, no: 0 });
+  expect(rows[0]).toEqual({ found: all, own: 0, there: 0, no: 0 });
 });
 
 test('a workbook is previewed and applied like any other file: dates, numbers and ticks as the sheet holds them', async () => {

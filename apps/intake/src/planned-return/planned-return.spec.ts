@@ -421,7 +421,7 @@ describe('registration', () => {
 describe('bad bodies', () => {
   test.each<[string, string | Buffer, number]>([
     ['no JSON', '{"facts":', 400],
-    ['broken UTF-8', Buffer.from([0x7b, 0x22, 0xff, 0x22, 0x7d]), 400],
+    ['broken UTF-8', Buffer.from('{"persons":[{"identity":{"names":[{"full":"Zoë"}]}}]}', 'latin1'), 400],
     ['a list', '[]', 422],
     ['a text', '"x"', 422],
     ['null', 'null', 422],
@@ -2316,6 +2316,11 @@ describe('drafts', () => {
       .set(await as('olga.officer'))
       .send(reference)
       .expect(200);
+    const misplaced = await http
+      .post(`/api/returns/${caseRef}/submission`)
+      .set(await as('olga.officer'))
+      .send({ draftVersion: 1 });
+    expect(misplaced.body.errors).toMatchObject([{ pointer: '#/draftVersion', rule: 'unknown-field' }]);
     const submitted = await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'));
     expect([submitted.status, submitted.body]).toEqual([201, expect.objectContaining({ caseRef, revision: 1, state: 'under-review' })]);
     expect((await intake.said()).map(({ type }) => type)).toContain('return.submitted');

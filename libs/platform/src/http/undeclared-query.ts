@@ -19,6 +19,12 @@ function readsQuery(context: ExecutionContext): boolean {
   return reads;
 }
 
+function refuseFields(given: unknown, prefix: string, detail: string): void {
+  const names = Object.keys(given ?? {}).slice(0, 20);
+  if (names.length === 0) return;
+  throw new FieldProblems(names.map((name) => ({ pointer: `${prefix}${pointerSegment(name)}`, rule: 'unknown-field', detail })));
+}
+
 /**
  * Refuses parameters that nobody reads: whoever writes `?draft=true` at an address that knows no such thing must not find
  * that something else was done.
@@ -26,17 +32,16 @@ function readsQuery(context: ExecutionContext): boolean {
 export class RefuseUndeclaredQuery implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
     if (context.getType() === 'http' && !readsQuery(context)) {
-      const names = Object.keys(context.switchToHttp().getRequest<FastifyRequest>().query as object);
-      if (names.length > 0) {
-        throw new FieldProblems(
-          names.slice(0, 20).map((name) => ({
-            pointer: `?${pointerSegment(name)}`,
-            rule: 'unknown-field',
-            detail: 'is not a known field',
-          })),
-        );
-      }
+      refuseFields(context.switchToHttp().getRequest<FastifyRequest>().query, '?', 'is not a known field');
     }
+    return next.handle();
+  }
+}
+
+/** For a write whose conditions stand in the query: one that was put into the body must not be passed over. */
+export class RefuseBody implements NestInterceptor {
+  intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
+    refuseFields(context.switchToHttp().getRequest<FastifyRequest>().body, '#/', 'is not read: this call takes query parameters only');
     return next.handle();
   }
 }
