@@ -62,33 +62,39 @@ const evidence = (differences: object): object => {
 };
 
 describe('a registration that breaks a rule is refused, naming field and rule', () => {
-  test.each<[name: string, body: () => object, pointer: string, rule?: string]>([
+  test.each<[name: string, body: () => object, pointer: string, rule: string]>([
     ['a value that is none', () => facts({ pregnancy: 'perhaps' }), '#/facts/pregnancy', 'fact-value'],
     ['a fact nobody knows', () => facts({ hairColour: 'red' }), '#/facts/hairColour', 'fact-name'],
-    ['a number as text', () => facts({ yearsAway: '2' }), '#/facts/yearsAway'],
-    ['a code that is no country', () => facts({ destinationCountry: 'ZZ' }), '#/facts/destinationCountry'],
-    ['a region of another country', () => facts({ destinationRegion: 'MD-CU' }), '#/facts/destinationRegion'],
-    ['facts that contradict each other', () => facts({ childSituation: 'unaccompanied' }), '#/facts/childSituation'],
-    ['a fact that the system derives', () => facts({ isChild: 'no' }), '#/facts/isChild'],
-    ['a kind of evidence that is none', () => evidence({ kind: 'EV-99' }), '#/evidence/0/kind'],
-    ['a day that does not exist', () => evidence({ validFrom: '2026-02-30' }), '#/evidence/0/validFrom'],
-    ['a validity that ends before it begins', () => evidence({ validUntil: '2020-01-01' }), '#/evidence/0/validUntil'],
+    ['a number as text', () => facts({ yearsAway: '2' }), '#/facts/yearsAway', 'fact-value'],
+    ['a code that is no country', () => facts({ destinationCountry: 'ZZ' }), '#/facts/destinationCountry', 'fact-value'],
+    ['a region of another country', () => facts({ destinationRegion: 'MD-CU' }), '#/facts/destinationRegion', 'contradiction'],
+    ['facts that contradict each other', () => facts({ childSituation: 'unaccompanied' }), '#/facts/childSituation', 'contradiction'],
+    ['a fact that the system derives', () => facts({ isChild: 'no' }), '#/facts/isChild', 'fact-derived'],
+    ['a kind of evidence that is none', () => evidence({ kind: 'EV-99' }), '#/evidence/0/kind', 'is-in'],
+    ['a day that does not exist', () => evidence({ validFrom: '2026-02-30' }), '#/evidence/0/validFrom', 'evidence-validFrom'],
+    [
+      'a validity that ends before it begins',
+      () => evidence({ validUntil: '2020-01-01' }),
+      '#/evidence/0/validUntil',
+      'evidence-validUntil',
+    ],
     [
       'a window that ends before it begins',
       () => ({ ...base(), travelWindow: { earliest: '2027-02-02', latest: '2027-02-01' } }),
       '#/travelWindow/latest',
+      'window-order',
     ],
-    ['a service that is none', () => ({ ...base(), addedServices: ['SV-99'] }), '#/addedServices/0'],
-    ['a field nobody knows', () => ({ ...base(), approved: true }), '#/approved'],
-    ['a list where an object belongs', () => ({ ...base(), facts: [] }), '#/facts'],
-  ])('%s', async (...[, body, pointer, rule]) => {
+    ['a service that is none', () => ({ ...base(), addedServices: ['SV-99'] }), '#/addedServices/0', 'is-in'],
+    ['a field nobody knows', () => ({ ...base(), approved: true }), '#/approved', 'unknown-field'],
+    ['a list where an object belongs', () => ({ ...base(), facts: [] }), '#/facts', 'facts'],
+  ])('%s', async (_, body, pointer, rule) => {
     const before = await everything();
     const response = await mesh.send('olga.officer', 'post', '/api/returns', body());
     expect({ status: response.status, type: response.body.type }).toEqual({ status: 422, type: '/problems/invalid-fields' });
     expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);
     const problems = response.body.errors as { pointer: string; rule: string; detail: string }[];
     const found = problems.find((each) => each.pointer === pointer);
-    expect({ problems, found }).toMatchObject({ found: { rule: rule ?? expect.any(String), detail: expect.any(String) } });
+    expect({ problems, found }).toMatchObject({ found: { rule, detail: expect.any(String) } });
     expect(changes(before, await everything())).toEqual([]);
   });
 });
@@ -142,9 +148,9 @@ describe('a request that is none is refused before it reaches anybody', () => {
     expect(first.status).toBe(201);
     await inState(mesh, first.body.caseRef as string, 'awaiting-support');
     await settled();
+    const before = await everything();
     const again = await post(body, headers);
     expect(again.body).toEqual(first.body);
-    const before = await everything();
     const other = await post(JSON.stringify(facts({ yearsAway: 9 })), headers);
     expect(other).toMatchObject({ status: 409, body: { type: '/problems/idempotency-key-reused' } });
     expect(changes(before, await everything())).toEqual([]);

@@ -32,8 +32,8 @@ test('two people are needed where the level is high, and the first of them alone
   expect({ status: first.status, body: first.body }).toMatchObject({ body: { state: 'ready-for-decision' } });
   const second = (user: DemoUserName) =>
     mesh.send(user, 'post', `/api/returns/${caseRef}/second-approval`, { reasons: 'I have read the file and the review myself.' }, 2);
-  expect((await second('olga.officer')).status).toBeGreaterThanOrEqual(403);
-  expect((await second('omar.officer')).status).toBeGreaterThanOrEqual(403);
+  expect((await second('olga.officer')).body).toMatchObject({ status: 403, type: '/problems/forbidden' });
+  expect((await second('omar.officer')).body).toMatchObject({ status: 403, type: '/problems/forbidden' });
   expect((await caseOf(mesh, caseRef)).body.state).toBe('ready-for-decision');
   expect((await second('sara.senior')).body).toMatchObject({ state: 'approved' });
 });

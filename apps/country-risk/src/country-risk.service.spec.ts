@@ -673,7 +673,10 @@ describe('country-risk', () => {
     expect(reprisals.sources[0]).toMatchObject({ instrument: 'CETS', article: '28', title: expect.stringContaining('CETS No. 197') });
     expect(body.destination.dimensions.find(({ code }: { code: string }) => code === 'D3').indicators[0]).toMatchObject({
       indicator: 'tip-tier',
+      value: '2',
       publisher: 'demonstration',
+      referenceEnd: '2026-11-01',
+      staleOn: '2028-11-02',
       fresh: true,
     });
     await http()

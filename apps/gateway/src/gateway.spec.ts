@@ -193,8 +193,9 @@ describe('the gateway', () => {
     ['for another audience', { claims: { aud: 'other' } }],
     ['of another issuer', { claims: { iss: 'http://127.0.0.1:1' } }],
   ] as const)('a token %s does not come through the door', async (_, forgery) => {
+    // No service listens behind this address, so the refusal is the gateway's own.
     const response = await http()
-      .get('/api/returns')
+      .get('/api/alerts')
       .set(bearer(await issuer.forgedToken('olga.officer', forgery)));
     expect({ status: response.status, type: response.body.type }).toEqual({ status: 401, type: '/problems/invalid-token' });
     expect(response.headers['www-authenticate']).toContain('Bearer');

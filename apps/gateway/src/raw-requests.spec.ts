@@ -195,6 +195,14 @@ describe('raw requests', () => {
     expect(reached).toEqual([]);
   });
 
+  test('a body that does not say its length is refused once it is too large, by the gateway itself', async () => {
+    const post = head('POST /api/returns', 'content-type: application/json', 'transfer-encoding: chunked', 'connection: close');
+    const chunked = (bytes: number): string => `${post}${bytes.toString(16)}\r\n${'x'.repeat(bytes)}\r\n0\r\n\r\n`;
+    expect(statuses(await send(chunked(1_048_577)))).toEqual([413]);
+    expect(statuses(await send(chunked(1_048_576)))).toEqual([200]);
+    expect(reached.map(({ body }) => body.length)).toEqual([1_048_576]);
+  });
+
   test('line breaks in an address or a header cannot add headers of their own', async () => {
     await send(head('GET /api/returns/a%0d%0ax-inner:1'));
     await send(

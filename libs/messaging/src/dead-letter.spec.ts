@@ -204,7 +204,7 @@ test('the list says reason, type and age, filters by each, and pages by cursor',
   expect(typed.items).toEqual([]);
   await db.query(`UPDATE dead_letter SET died_at = died_at - interval '2 hours' WHERE reason = 'unreadable'`);
   const { body: old } = await http().get(`${PATH}?olderThanMinutes=60`).set(operator).expect(200);
-  expect(old.items).toHaveLength(1);
+  expect(old.items).toMatchObject([{ diedAt: new Date(Date.parse(unreadable.items[0].diedAt) - 2 * 3_600_000).toISOString() }]);
 
   const seen: string[] = [];
   for (let cursor: string | null = ''; cursor !== null;) {

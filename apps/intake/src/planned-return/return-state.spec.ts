@@ -89,11 +89,6 @@ const ROWS: readonly Row[] = [
   ],
   ['5 a lost confirmation neither', approvedCase({ departure: DEPARTURE, confirmations: [] }), 'departed'],
   [
-    '5 diverted: on the way still, to be there later',
-    approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt: after(DAY) } }),
-    'departed',
-  ],
-  [
     '5a left or removed without clearance',
     registeredCase({ departure: { ...DEPARTURE, outside: true } }),
     'departed-outside',

@@ -33,9 +33,8 @@ const open = (code: string): Partial<CaseStanding> => ({ review: reviewed({ safe
 const digest = { outcomeDigest: 'e'.repeat(64) };
 
 const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, state: string, alerts: readonly string[]])[] = [
-  ['identification pending, enforced: bar SG-16', readyCase(bar('SG-16')), 'blocked', ['AL-02']],
+  ['identification pending or its refusal contested, enforced: bar SG-16', readyCase(bar('SG-16')), 'blocked', ['AL-02']],
   ['identification pending, own wish: SG-17', readyCase(open('SG-17')), 'blocked', []],
-  ['negative identification contested: the same bar', readyCase(bar('SG-16')), 'blocked', ['AL-02']],
   ['reflection period running, enforced: bar SG-18', readyCase(bar('SG-18')), 'blocked', ['AL-02']],
   ['reflection period running, own wish: SG-19', readyCase(open('SG-19')), 'blocked', []],
   ['asylum wish or claim pending: bar SG-20', readyCase(bar('SG-20')), 'blocked', ['AL-02']],
@@ -127,6 +126,12 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
     ['AL-17'],
   ],
   [
+    'diverted: as long on the way, and not missed before the later hour',
+    approvedCase({ departure: { ...DEPARTURE, departedAt: after(-20 * HOUR), scheduledArrivalAt: after(DAY) } }),
+    'departed',
+    [],
+  ],
+  [
     'the travel window is over and no departure on record: people are asked, whatever message was lost',
     approvedCase({
       current: { ...CURRENT, window: { earliest: '2026-02-26', latest: '2026-02-28' } },
@@ -138,13 +143,13 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
   [
     'follow-up missed: silence is never recorded as well',
     approvedCase({
-      departure: { ...DEPARTURE, departedAt: after(-50 * DAY) },
+      departure: { ...DEPARTURE, departedAt: after(-20 * DAY) },
       arrivals: [
-        { kind: 'confirmed', at: after(-49 * DAY), handoverAccepted: true },
+        { kind: 'confirmed', at: after(-19 * DAY), handoverAccepted: true },
         { kind: 'follow-up-overdue', at: after(-DAY), handoverAccepted: false },
       ],
     }),
-    'in-follow-up',
+    'arrived', // before the first month is over, only a visit would make it `in-follow-up`
     [],
   ],
   [
@@ -159,7 +164,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
       departure: { ...DEPARTURE, departedAt: after(-20 * DAY) },
       arrivals: [
         { kind: 'confirmed', at: after(-19 * DAY), handoverAccepted: true },
-        { kind: 'follow-up', at: after(-HOUR), handoverAccepted: false },
+        { kind: 'follow-up', at: after(-HOUR), handoverAccepted: false, isDanger: true },
       ],
     }),
     'in-follow-up',

@@ -54,6 +54,18 @@ test('tells who did what, when and what it changed, retractions both ways; each 
   expect((await intake.get('otto.operator', `/api/returns/${file.caseRef}/timeline`)).status).toBe(403);
 });
 
+test('an act that is recorded late is told with both its times and its document', async () => {
+  const file = await intake.given();
+  const now = Date.now();
+  const late = { happenedAt: new Date(now - 3_600_000).toISOString(), document: 'Note of the call, file 7' };
+  const { body: look } = await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'fails', ...late });
+  expect(look).toMatchObject({ actId: expect.any(String) });
+  const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`);
+  const entry = body.entries.find(({ id }: { id: string }) => id === look.actId);
+  expect({ happenedAt: new Date(entry.happenedAt).toISOString(), document: entry.document }).toEqual(late);
+  expect(Date.parse(entry.recordedAt)).toBeGreaterThanOrEqual(now);
+});
+
 test('pages never skip nor repeat, and a cursor of something else is refused', async () => {
   const file = await intake.given();
   for (const reasons of ['one', 'two', 'three']) await intake.act('mona.monitor', file, 'stop', { reasons }, {});

@@ -220,14 +220,16 @@ test('filters and pages: nothing twice, nothing missing, newest first', async ()
       (_, index) => attention({ at: at(index), country: index % 2 === 0 ? 'MD' : 'AL', severity: index % 3 === 0 ? 'info' : 'high' }), // too few for a storm
     ),
   );
-  const seen: string[] = [];
+  const seen: { alertId: string; raisedAt: string }[] = [];
   for (let path = '/api/alerts?limit=7'; ;) {
     const { body } = await service.call('mona.monitor', 'get', path);
-    seen.push(...(body.items as { alertId: string }[]).map((item) => item.alertId));
+    seen.push(...(body.items as typeof seen));
     if (body.nextCursor === undefined) break;
     path = `/api/alerts?limit=7&cursor=${String(body.nextCursor)}`;
   }
-  expect([seen.length, new Set(seen).size]).toEqual([30, 30]);
+  expect(new Set(seen.map(({ alertId }) => alertId)).size).toBe(30);
+  const times = Array.from({ length: 30 }, (_, index) => at(index));
+  expect(seen.map(({ raisedAt }) => raisedAt)).toEqual(times.sort().reverse());
   expect(await alerts('mona.monitor', '?country=AL')).toHaveLength(15);
   expect(await alerts('mona.monitor', '?minSeverity=warning')).toHaveLength(20);
   expect(await alerts('mona.monitor', '?code=AL-01,AL-03')).toEqual([]);

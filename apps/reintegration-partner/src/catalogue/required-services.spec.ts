@@ -24,10 +24,8 @@ interface Vector {
   input: { facts: Facts; evidence: string[] };
   expect: { requiredServices: string[] };
 }
-const VECTORS = [
-  join(process.cwd(), 'test/vectors/worked-examples.json'),
-  join(process.cwd(), '../shared/vectors/worked-examples.json'),
-].find((path) => existsSync(path));
+const SHARED = join(process.cwd(), '../shared/vectors/worked-examples.json');
+const VECTORS = existsSync(SHARED) ? (JSON.parse(readFileSync(SHARED, 'utf8')) as Vector[]) : [];
 
 /** Worked by hand from domain reference 12, for clones that lie beside no shared folder. */
 const WORKED: readonly (readonly [string, Facts, readonly string[]])[] = [
@@ -62,12 +60,11 @@ test.each(WORKED)('domain reference 12: %s requires the eight and what its facts
   expect(codes(facts).sort()).toEqual([...THE_EIGHT, ...more].sort());
 });
 
-test('every worked example of the shared vectors requires exactly its services', () => {
-  const vectors = VECTORS === undefined ? [] : (JSON.parse(readFileSync(VECTORS, 'utf8')) as Vector[]);
-  for (const { id, input, expect: expected } of vectors) {
-    expect([id, codes(input.facts, onFile(input.evidence))]).toEqual([id, expected.requiredServices]);
-  }
-});
+for (const { id, input, expect: expected } of VECTORS) {
+  test(`${id} of the shared vectors requires exactly its services`, () => {
+    expect(codes(input.facts, onFile(input.evidence))).toEqual(expected.requiredServices);
+  });
+}
 
 test('nothing known: everything is required except what only a disclosure or a choice asks for', () => {
   expect(codes({}, onFile([]))).toEqual(SERVICE_CODES.filter((code) => code !== 'SV-22' && code !== 'SV-25'));

@@ -215,17 +215,18 @@ test('the database refuses more than there is, whoever writes, and nobody writes
   await app.end();
 });
 
-test('units count heads: a mother with three children takes four places at arrival and one line', async () => {
+test('units count heads: a mother with three children takes four places at arrival, four beds and one line', async () => {
+  const services = [...EIGHT, 'SV-03', 'SV-04', 'SV-14'];
   await service.partner('ngo-harbour', {
-    services: [...EIGHT, 'SV-14'],
+    services,
     partner: { childLicensed: true, childPolicy: true, childStaffVetted: true },
   });
   const children = ['0-11', '0-11', '12-15'].map((ageBand) => person({ role: 'accompanying', ageBand }));
   const { requestId } = await service.requested(
-    facts({ persons: [person(), ...children], facts: { ...facts().facts, dependentChildren: 'yes' } }),
+    facts({ persons: [person(), ...children], facts: { ...facts().facts, dependentChildren: 'yes', safeHousing: 'no' } }),
   );
-  expect((await service.confirm(COORDINATOR, requestId, { services: [...EIGHT, 'SV-14'] })).status).toBe(201);
-  expect([await held('SV-01'), await held('SV-14'), await held('SV-24')]).toEqual([4, 3, 1]);
+  expect((await service.confirm(COORDINATOR, requestId, { services })).status).toBe(201);
+  expect([await held('SV-01'), await held('SV-03'), await held('SV-14'), await held('SV-24')]).toEqual([4, 4, 3, 1]);
 });
 
 test('8.5: a yes that cannot be taken for want of places tells nothing of the days or of how many travel', async () => {
@@ -298,22 +299,30 @@ test('a partial yes leaves the rest to others; what is confirmed is not confirme
 });
 
 test.each([
-  ['services that were not asked for', { services: ['SV-03'] }, 409, 'not-offered'],
-  ['days that do not cover the window', { coversFrom: '2027-03-23', coversTo: '2027-03-28' }, 409, 'window-not-covered'],
-  ['a conflict of interest', { conflictOfInterest: true }, 409, 'conflict-of-interest'],
-  ['days the wrong way round', { coversFrom: '2027-03-28', coversTo: '2027-03-22' }, 422, 'invalid-fields'],
-  ['more days than anybody keeps free', { coversFrom: '2027-01-01', coversTo: '2027-12-31' }, 422, 'invalid-fields'],
-  ['a day that does not exist', { coversFrom: '2027-02-30' }, 422, 'invalid-fields'],
-  ['an unknown service', { services: ['SV-99'] }, 422, 'invalid-fields'],
-  ['no services', { services: [] }, 422, 'invalid-fields'],
-  ['the wrong types', { services: 'SV-01', coversTo: 5 }, 422, 'invalid-fields'],
-  ['fields nobody knows', { note: 'she has a scar' }, 422, 'invalid-fields'],
-  ['free text as condition', { conditions: ['only if she is pregnant'] }, 422, 'invalid-fields'],
-])('%s is refused and changes nothing', async (_, body, status, slug) => {
+  ['services that were not asked for', { services: ['SV-03'] }, 409, 'not-offered', []],
+  ['days that do not cover the window', { coversFrom: '2027-03-23', coversTo: '2027-03-28' }, 409, 'window-not-covered', []],
+  ['a conflict of interest', { conflictOfInterest: true }, 409, 'conflict-of-interest', []],
+  ['days the wrong way round', { coversFrom: '2027-03-28', coversTo: '2027-03-22' }, 422, 'invalid-fields', ['#/coversTo covers-to']],
+  [
+    'more days than anybody keeps free',
+    { coversFrom: '2027-01-01', coversTo: '2027-12-31' },
+    422,
+    'invalid-fields',
+    ['#/coversTo covers-to'],
+  ],
+  ['a day that does not exist', { coversFrom: '2027-02-30' }, 422, 'invalid-fields', ['#/coversFrom is-day']],
+  ['an unknown service', { services: ['SV-99'] }, 422, 'invalid-fields', ['#/services is-in']],
+  ['no services', { services: [] }, 422, 'invalid-fields', ['#/services array-not-empty']],
+  ['the wrong types', { services: 'SV-01', coversTo: 5 }, 422, 'invalid-fields', ['#/services is-array', '#/coversTo is-day']],
+  ['fields nobody knows', { note: 'she has a scar' }, 422, 'invalid-fields', ['#/note unknown-field']],
+  ['free text as condition', { conditions: ['only if she is pregnant'] }, 422, 'invalid-fields', ['#/conditions is-in']],
+])('%s is refused and changes nothing', async (_, body, status, slug, fields) => {
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts());
   const answer = await service.confirm(COORDINATOR, requestId, body);
   expect([answer.status, answer.body.type]).toEqual([status, `/problems/${slug}`]);
+  const named = (answer.body.errors ?? []).map(({ pointer, rule }: { pointer: string; rule: string }) => `${pointer} ${rule}`);
+  expect(named).toEqual(expect.arrayContaining(fields));
   expect(await service.rows('SELECT FROM confirmation')).toHaveLength(0);
   expect(await held('SV-01')).toBe(0);
 });
