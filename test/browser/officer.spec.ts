@@ -621,6 +621,17 @@ describe('an officer in the console', () => {
     await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
   });
 
+  inFullRun('leaves the reviewed region to the last leg, whichever time zone was chosen for the stop', async () => {
+    const page = await consoles.at('olga.officer', `/returns/${await approved()}`);
+    await page.getByRole('button', { name: 'Plan the journey' }).click();
+    const regions = page.getByLabel('Region of arrival');
+    const reviewed = await regions.inputValue();
+    await page.getByLabel('Time zone of arrival').selectOption('Europe/Rome');
+    await page.getByRole('button', { name: 'Add a leg' }).click();
+    expect(await regions.nth(1).inputValue()).toBe(reviewed);
+    expect(await regions.first().inputValue()).not.toBe(reviewed);
+  });
+
   inFullRun('records the consent without which no partner is asked for a paper', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh, { facts: { shareWithPartner: 'unknown' }, without: ['EV-17'] }));

@@ -51,11 +51,12 @@ const endAt = ({ country, region }: Destination) => ({
 /** One leg more: it ends where the person returns to, and the one before it no longer does. */
 function withAnother(legs: readonly TypedLeg[], destination: Destination): readonly TypedLeg[] {
   const end = endAt(destination);
-  const before = legs.map((leg, index) =>
-    index === legs.length - 1 && leg.toCountry === end.toCountry && leg.arrivesZone === end.arrivesZone
-      ? { ...leg, toCountry: '', toRegion: '', arrivesZone: '' }
-      : leg,
-  );
+  const before = legs.map((leg, index) => {
+    if (index < legs.length - 1 || leg.toCountry !== end.toCountry) return leg;
+    if (leg.arrivesZone === end.arrivesZone) return { ...leg, toCountry: '', toRegion: '', arrivesZone: '' };
+    // A stop in the reviewed region is never at risk: that has to be said, not left over.
+    return leg.toRegion === end.toRegion ? { ...leg, toRegion: '' } : leg;
+  });
   const last = before.at(-1);
   return [...before, { ...EMPTY_LEG, from: last?.to ?? '', departsZone: last?.arrivesZone ?? '', ...end }];
 }
