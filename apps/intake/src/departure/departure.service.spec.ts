@@ -138,8 +138,11 @@ const family = async () => {
   return partyId;
 };
 
-test('nobody leaves on a journey that names who was to meet her before another partner took over', async () => {
-  const file = await givenTraveller();
+test.each([
+  ['another is named', { carrier: 'XX 7', contact: { name: 'Night desk', organisation: 'ngo-hearth', phone: '+1 555 0101' } }],
+  ['it is confirmed as it stands', {}],
+])('nobody leaves on a journey that names who was to meet her before another partner took over, until %s', async (_, stated) => {
+  const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
   await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
   const former = await addConfirmation(intake.projections, file.returnId, ['SV-01']);
   await intake.outside.query(
@@ -154,8 +157,20 @@ test('nobody leaves on a journey that names who was to meet her before another p
   };
   expect(await held()).toEqual([true, ['met-by-another']]);
   await intake.clock.advance({ hours: 1 });
-  await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: legs(travelDay) }, { revision: 1 });
-  expect(await held()).toEqual([false, []]);
+  const heldAfter = async (change: object) => {
+    const { version: revision } = (await prospect()).journeys[0];
+    expect((await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, change, { revision })).status).toBe(200);
+    return held();
+  };
+  const later = legs(travelDay, '11:00');
+  for (const change of [
+    { returns: [file.caseRef] },
+    { reason: 'Seats are confirmed.' },
+    { legs: later },
+    { legs: later, returns: [file.caseRef, other.caseRef] },
+  ])
+    expect(await heldAfter(change)).toEqual([true, ['met-by-another']]);
+  expect(await heldAfter({ legs: [{ ...later[0], ...stated }] })).toEqual([false, []]);
 });
 
 describe('a rebooked journey', () => {
@@ -169,10 +184,10 @@ describe('a rebooked journey', () => {
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
     return file;
   }
-  async function rebook(file: CaseFile, toRegion?: string): Promise<void> {
+  async function rebook(file: CaseFile, toRegion?: string, end: object = { toRegion: 'NG-LA' }): Promise<void> {
     const { journeyId, version: revision } = (await prospect(file)).journeys[0];
-    const flight = { ...legs(travelDay, '10:00', '14:00')[0], to: 'Airport', toRegion };
-    const bus = { ...legs(travelDay, '15:00')[0], from: 'Airport', fromCountry: 'NG' };
+    const flight = { ...legs(travelDay, '10:00', '14:00')[0], to: 'Airport', toRegion, carrier: `XX ${String(revision)}` };
+    const bus = { ...legs(travelDay, '15:00')[0], from: 'Airport', fromCountry: 'NG', ...end };
     await aMinuteLater();
     const changed = await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: [flight, bus] }, { revision });
     expect(changed.status).toBe(200);
@@ -234,6 +249,24 @@ describe('a rebooked journey', () => {
     expect(await filed()).toMatchObject({ errors: [{ rule: 'on-file' }] });
   });
 
+  test('nor does it end in one, where no region was reviewed', async () => {
+    const file = await inTheMorning();
+    const planAnew = async () => {
+      await onFile(file, `excluded_places = '{}'`);
+      await addPaper(intake, file, 'EV-22');
+      await onFile(file, `excluded_places = '{NG-ED}'`);
+    };
+    const heldTo = (toRegion?: string) => rebook(file, 'NG-FC', { toRegion }).then(() => heldBy(file, 'stop-at-risk'));
+    // A plan for passing through is none for staying.
+    await rebook(file, 'NG-ED');
+    await planAnew();
+    expect(await heldTo('NG-LA')).toEqual([false, false]);
+    expect(await heldTo()).toEqual([true, true]);
+    expect(await heldTo('NG-ED')).toEqual([true, true]);
+    await planAnew();
+    expect(await heldTo('NG-ED')).toEqual([false, false]);
+  });
+
   test('nor by a travel plan that does not count for her', async () => {
     const file = await inTheMorning();
     await rebook(file, 'NG-ED');
@@ -276,6 +309,32 @@ describe('a rebooked journey', () => {
     expect(await heldBy(file, 'fitness', 'G-11')).toEqual([true, true]);
     await intake.act('olga.officer', file, 'rechecks', { kind: 'fitness', outcome: 'holds' }, { revision });
     expect(await heldBy(file, 'fitness', 'G-11')).toEqual([false, false]);
+  });
+
+  test('keeps her plan and her fitness while others come and go, and not when she does', async () => {
+    const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+    await rebook(file);
+    await addPaper(intake, file, 'EV-22');
+    const revision = await addPaper(intake, file, 'EV-35');
+    await onFile(file, `excluded_places = '{NG-ED}'`);
+    const look = (kind: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' }, { revision });
+    await look('fitness');
+    const path = `/api/journeys/${String((await prospect(file)).journeys[0].journeyId)}`;
+    let version = 2;
+    const heldAfter = async (...lists: CaseFile[][]) => {
+      for (const aboard of lists) {
+        await aMinuteLater();
+        const returns = aboard.map(({ caseRef }) => caseRef);
+        expect((await intake.send('patch', 'olga.officer', path, { returns }, { revision: version++ })).status).toBe(200);
+      }
+      expect(await heldBy(file, 'papers-and-plan', 'G-11')).toEqual([true, true]);
+      await aMinuteLater();
+      await look('papers-and-plan');
+      return [...(await heldBy(file, 'stop-at-risk')), ...(await heldBy(file, 'fitness', 'G-11'))];
+    };
+    expect(await heldAfter([file], [file, other])).toEqual([false, false, false, false]);
+    expect(await heldAfter([other], [file, other], [file])).toEqual([true, true, true, true]);
   });
 });
 

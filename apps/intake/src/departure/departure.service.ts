@@ -236,7 +236,14 @@ export class DepartureService {
   private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {
     const departsAt = journey === undefined ? null : new Date(journey.departsAt);
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
-    return { ...(await this.ownRecordOf(tx, standing)), journeyChangedAt: journey?.recordedAt ?? null, departsAt, arrivesAt, family: [] };
+    return {
+      ...(await this.ownRecordOf(tx, standing, journey?.journeyId)),
+      journeyChangedAt: journey?.recordedAt ?? null,
+      contactsStatedAt: journey?.contactsStatedAt ?? null,
+      departsAt,
+      arrivesAt,
+      family: [],
+    };
   }
 
   /** G-14: an approval is not enough. A child's time to object is twice its mother's, and it would be left at the gate. */
@@ -257,8 +264,8 @@ export class DepartureService {
   }
 
   /** The part of it that is on record in the case itself: for this nobody else of the family is locked. */
-  ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding): Promise<StoredDepartureRecord> {
-    return departureRecord(tx, returnId, approval === null ? null : { revision: approval.decisionRevision, attempt: approval.attempt });
+  ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding, journeyId: string | null = null): Promise<StoredDepartureRecord> {
+    return departureRecord(tx, returnId, approval && { revision: approval.decisionRevision, attempt: approval.attempt }, journeyId);
   }
 }
 

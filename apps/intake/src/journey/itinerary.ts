@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { whyNoRegionOf } from '@safeguard/contracts';
 import { journeyTooLong } from './journey-length.js';
 import { instantOf, isZone } from './local-time.js';
@@ -38,6 +39,14 @@ export const withoutReceiver = ({ contact: { organisation }, ...leg }: ToldLeg):
 export type StoredLeg = Omit<ToldLeg, 'contact'> & { readonly contact?: ToldLeg['contact'] | null };
 
 export const storedLeg = (leg: StoredLeg): ToldLeg => ({ ...leg, contact: leg.contact ?? { organisation: '', name: null, phone: null } });
+
+/** As it is sealed: without classes, and without what is undefined. */
+const plain = (value: object): unknown => JSON.parse(JSON.stringify(value));
+export const isSame = <T extends object>(one: T, other: T): boolean => isDeepStrictEqual(plain(one), plain(other));
+
+/** Whether somebody receives them in the country of destination whom the former legs did not name. */
+export const namesAnotherReceiver = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>
+  legs.some(({ toCountry, contact }) => toCountry === legs.at(-1)?.toCountry && !former.some((leg) => isSame(leg.contact, contact)));
 
 export interface ItineraryProblem {
   readonly pointer: string;

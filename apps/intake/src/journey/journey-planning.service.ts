@@ -11,17 +11,18 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { OfCase } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import { waitEnded } from '../act/wait-ended.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
+import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
-import { itineraryHours, itineraryProblems } from './itinerary.js';
+import { isSame, itineraryHours, itineraryProblems, namesAnotherReceiver } from './itinerary.js';
 import type { ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { findJourney, insertJourneyVersion, travelFactsOf } from './journey.queries.js';
-import type { StoredJourney } from './journey.queries.js';
+import type { NewJourneyVersion, StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf, stopsOf } from './route.js';
 import type { Route } from './route.js';
 import { JourneyNoticeService } from './journey-notice.service.js';
@@ -39,6 +40,8 @@ interface Planned {
   readonly noShow?: string | undefined;
   /** Somebody is taken off, and nothing else changes. */
   readonly onlyTakesOff?: boolean;
+  /** Legs were sent, and no list of passengers. */
+  readonly onlyLegs?: boolean;
 }
 
 const KEY_BYTES = 32;
@@ -72,7 +75,8 @@ export class JourneyPlanningService {
     return this.rewrite(caller, journeyId, version, dto.returns, async (before) => {
       const { legs = await this.journeys.legsOf(before), returns = before.returns, reason } = dto;
       const areFewer = returns.length < before.returns.length && returns.every((caseRef) => before.returns.includes(caseRef));
-      return { kind: 'change-journey', before, legs, returns, reason, onlyTakesOff: areFewer && dto.legs === undefined };
+      const onlyLegs = dto.legs !== undefined && dto.returns === undefined;
+      return { kind: 'change-journey', before, legs, returns, reason, onlyLegs, onlyTakesOff: areFewer && dto.legs === undefined };
     });
   }
 
@@ -141,6 +145,7 @@ export class JourneyPlanningService {
       recordedBy: caller.userId,
       recordedAt: now,
       unchangedSince: goesOn ? (before?.recordedAt ?? null) : null,
+      ...this.kept(planned, vaults),
       sealed: this.vault.sealRow(key, place, legs),
       returns: served.map(({ returnId }) => {
         const sealedKey = vaults.get(returnId)?.seal(place, { key: key.toString('base64') });
@@ -169,6 +174,22 @@ export class JourneyPlanningService {
     // Its end is watched from now on, or no more (AL-17).
     await this.rederive(tx, [...standings.values()], before, now);
     return hoursOf({ ...row, returns });
+  }
+
+  /**
+   * Contacts are sent along with every other hour, looked at or not. They are stated by naming another, or by saving the legs as they
+   * stand: the same people may be right after another partner took over.
+   */
+  private kept(
+    { before, legs, onlyLegs }: Planned,
+    vaults: ReadonlyMap<string, CaseVault>,
+  ): Pick<NewJourneyVersion, 'sameLegs' | 'contactsSince'> {
+    const vault = before?.key && vaults.get(before.key.returnId);
+    const former = vault && unlessLost(() => this.journeys.legsIn(vault, before));
+    if (former == null || before === undefined) return { sameLegs: false, contactsSince: null };
+    const sameLegs = isSame(legs, former);
+    const areStated = sameLegs ? onlyLegs === true : namesAnotherReceiver(legs, former);
+    return { sameLegs, contactsSince: areStated ? null : before.contactsStatedAt };
   }
 
   private async rederive(tx: Tx, standings: readonly CaseStanding[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {

@@ -34,6 +34,7 @@ export interface TakenJourney extends JourneyHours {
   readonly route: Route | null;
   /** When it was last planned or changed. */
   readonly recordedAt: Date;
+  readonly contactsStatedAt: Date;
 }
 
 /** Where the legs of one version, and their key, are sealed. */
@@ -70,6 +71,7 @@ export class JourneyService {
       ...hoursOf(journey),
       route: journey.route,
       recordedAt: journey.recordedAt,
+      contactsStatedAt: journey.contactsStatedAt,
     }));
   }
 
@@ -124,7 +126,7 @@ export class JourneyService {
     return journey.key === null ? [] : this.legsIn(await this.vault.openCase(journey.key.returnId), journey);
   }
 
-  private legsIn(vault: CaseVault, { journeyId, version, sealed, key }: StoredJourney): readonly ToldLeg[] {
+  legsIn(vault: CaseVault, { journeyId, version, sealed, key }: StoredJourney): readonly ToldLeg[] {
     if (key === null) return [];
     const place = placeOf({ journeyId, version });
     const own = vault.open(place, Buffer.from(key.sealed, 'base64'));
@@ -139,7 +141,7 @@ export const planOf = ({ current }: CaseStanding, { transitCountries }: Pick<Rev
   transitCountries,
 });
 
-export function hoursOf(journey: Omit<StoredJourney, 'organisation' | 'sealed' | 'key' | 'recordedAt' | 'route'>): JourneyHours {
+export function hoursOf(journey: Pick<StoredJourney, keyof JourneyHours>): JourneyHours {
   const { journeyId, version, departsAt, arrivesAt, cancelled, returns } = journey;
   return {
     journeyId,

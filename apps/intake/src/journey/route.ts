@@ -34,7 +34,7 @@ export function routeOf(legs: readonly ToldLeg[]): Route | null {
 /** Where each leg but the last ends: the region, or the country where none is said. */
 export const stopsOf = (legs: readonly ToldLeg[]): string[] => legs.slice(0, -1).map(({ toRegion, toCountry }) => toRegion ?? toCountry);
 
-/** A stop and a place of risk, of which the latest travel plan (EV-22) did not know both. */
+/** A stop and a place of risk, of which the latest travel plan (EV-22) did not know both. Where no region was reviewed, the end is a stop too. */
 export interface UnplannedStop {
   readonly stop: string;
   readonly place: string;

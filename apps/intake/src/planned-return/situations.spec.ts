@@ -259,6 +259,8 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       rechecks: [],
       resumedAt: null,
       journeyChangedAt: null,
+      bookedSince: null,
+      contactsStatedAt: null,
       departsAt: null,
       notifications: [],
       represented: true,
