@@ -615,9 +615,13 @@ describe('an officer in the console', () => {
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     await page.getByText('Officer: A check before departure failed.').waitFor();
     await page.getByRole('region', { name: 'Decision' }).getByText(saying('reasons:look-failed')).waitFor();
+    // The body of a request is kept only where it is intercepted.
+    await page.route(/rechecks$/, (route) => route.continue());
+    const sent = page.waitForRequest(/rechecks$/);
     await page
       .getByRole('button', { name: 'Are the papers and the travel plan in order, and does the person know who will meet them? Yes' })
       .click();
+    expect((await sent).postDataJSON().readJourneys).toHaveLength(0);
     await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
   });
 

@@ -10389,7 +10389,7 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-before-departure`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-before-departure`, `/problems/revision-changed`, `/problems/version-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -16764,6 +16764,8 @@ export interface components {
             outcome: "holds" | "fails";
             /** Format: uuid */
             personRef?: string;
+            /** @description Each journey as it was read, `journeyId:version`: 412 where the return has another by now. Never asked of `fails`. */
+            readJourneys?: string[];
         };
         RecipientDto: {
             /** @enum {string} */

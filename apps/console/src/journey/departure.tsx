@@ -105,7 +105,11 @@ function BeforeLeaving({ planned, prospect }: { readonly planned: PlannedReturn;
         {prospect.obstacles.map(({ code, guard }) => (
           <List.Item key={guard + code}>
             <Suspense>
-              {isLastLook(code) ? <LastLooks planned={planned} kind={code} looks={prospect.lastLooks} /> : reasonOf(code, guard)}
+              {isLastLook(code) ? (
+                <LastLooks planned={planned} kind={code} looks={prospect.lastLooks} journeys={prospect.journeys} />
+              ) : (
+                reasonOf(code, guard)
+              )}
             </Suspense>{' '}
             {code === 'not-told' && (
               <Button size="xs" variant="default" component={Link} href={`/returns/${caseRef}/letter`}>
@@ -158,7 +162,7 @@ function FailedLooks({ planned, prospect }: { readonly planned: PlannedReturn; r
   return [...new Set(failed.map(({ kind }) => kind))].map((kind) => (
     <div key={kind}>
       <Suspense>
-        <LastLooks planned={planned} kind={kind} looks={failed} />
+        <LastLooks planned={planned} kind={kind} looks={failed} journeys={prospect.journeys} />
       </Suspense>
     </div>
   ));

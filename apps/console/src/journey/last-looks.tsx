@@ -26,13 +26,16 @@ interface Props {
   readonly planned: PlannedReturn;
   readonly look: LastLook;
   readonly question: string;
+  /** As they are shown beside it. */
+  readonly journeys: readonly components['schemas']['PlannedJourneyView'][] | undefined;
 }
 
-function AtOne({ planned: { caseRef, revision }, look: { kind, personRef, outcome, checkedAt }, question }: Props) {
+function AtOne({ planned: { caseRef, revision }, look: { kind, personRef, outcome, checkedAt }, question, journeys }: Props) {
   const { t } = useTranslation('journey');
   const format = useFormat();
   const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks', { meta: { takesAnyRevision: true } });
   const answers = (['yes', 'no'] as const).map((said) => ({ said, means: said === GOOD[kind] ? 'holds' : 'fails' }) as const);
+  const read = journeys && { readJourneys: journeys.map(({ journeyId, version }) => `${journeyId}:${version}`) };
   const last = answers.find(({ means }) => means === outcome);
   return (
     <>
@@ -51,7 +54,7 @@ function AtOne({ planned: { caseRef, revision }, look: { kind, personRef, outcom
             onClick={() =>
               recheck.mutate({
                 params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-                body: { kind, outcome: means, ...(personRef === null ? {} : { personRef }) },
+                body: { kind, outcome: means, ...read, ...(personRef === null ? {} : { personRef }) },
               })
             }
           >
@@ -69,10 +72,12 @@ export function LastLooks({
   planned,
   kind,
   looks,
+  journeys,
 }: {
   readonly planned: PlannedReturn;
   readonly kind: LastLook['kind'];
   readonly looks: readonly LastLook[];
+  readonly journeys?: Props['journeys'];
 }) {
   const { t } = useTranslation('journey');
   const question = useReasons()(kind);
@@ -82,6 +87,6 @@ export function LastLooks({
   return asked.map((look) => {
     const person = everybodyOf(planned).find(({ personRef }) => personRef === look.personRef);
     const about = everybodyOf(planned).length > 1 && person !== undefined ? `${whoIs(person)}: ${question}` : question;
-    return <AtOne key={look.personRef} planned={planned} look={look} question={about} />;
+    return <AtOne key={look.personRef} planned={planned} look={look} question={about} journeys={journeys} />;
   });
 }

@@ -336,6 +336,20 @@ describe('a rebooked journey', () => {
     expect(await heldAfter([file], [file, other])).toEqual([false, false, false, false]);
     expect(await heldAfter([other], [file, other], [file])).toEqual([true, true, true, true]);
   });
+
+  test('takes no yes of somebody who looked at the former one, and every no', async () => {
+    const file = await inTheMorning();
+    const { journeyId } = (await prospect(file)).journeys[0];
+    const look = (outcome: string, ...versions: number[]) => {
+      const readJourneys = versions.map((version) => `${String(journeyId)}:${String(version)}`);
+      return intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome, readJourneys });
+    };
+    await rebook(file);
+    expect((await look('holds', 1)).body).toMatchObject({ status: 412, type: '/problems/version-changed' });
+    expect((await look('holds')).status).toBe(412);
+    expect((await look('holds', 2)).status).toBe(200);
+    expect((await look('fails', 1)).body.state).toBe('suspended');
+  });
 });
 
 describe('a revision abroad, when the papers have ended', () => {

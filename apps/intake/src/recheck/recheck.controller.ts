@@ -19,7 +19,7 @@ export class RecheckController {
   @Allows('return.recheck')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'not-before-departure', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'not-before-departure', 'revision-changed', 'version-changed', 'invalid-fields')
   recheck(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsIn, IsOptional, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID, MaxLength } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 import { RECHECK_KINDS } from './recheck-kind.js';
 import type { RecheckKind } from './recheck-kind.js';
@@ -22,4 +22,16 @@ export class RecheckDto extends ActDto {
   @IsOptional()
   @IsUUID()
   personRef?: string;
+
+  @ApiPropertyOptional({
+    type: [String],
+    maxItems: 100,
+    description: 'Each journey as it was read, `journeyId:version`: 412 where the return has another by now. Never asked of `fails`.',
+  })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(100)
+  @IsString({ each: true })
+  @MaxLength(50, { each: true })
+  readJourneys?: string[];
 }

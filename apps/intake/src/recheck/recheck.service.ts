@@ -2,10 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { JourneyService } from '../journey/journey.service.js';
 import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
@@ -34,6 +35,7 @@ export class RecheckService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly revisions: RevisionService,
+    private readonly journeys: JourneyService,
   ) {}
 
   /** Recorded whatever the outcome; one that fails suspends the approval at once, whatever revision was read. `not-before-departure` 409. */
@@ -44,7 +46,10 @@ export class RecheckService {
       if (personRef !== undefined && (await this.cases.roleOf(tx, standing, personRef)) === undefined) {
         throw new FieldProblems([{ pointer: '#/personRef', rule: 'person-of-return', detail: 'must be a person of this return' }]);
       }
-      if (outcome === 'holds') await refuseUnfoundedYes(tx, caller, standing, dto);
+      if (outcome === 'holds') {
+        await refuseUnfoundedYes(tx, caller, standing, dto);
+        await this.refuseRebooked(tx, standing, dto);
+      }
       const recorded = await this.acts.record(tx, standing, {
         kind: 'recheck',
         caller,
@@ -72,6 +77,14 @@ export class RecheckService {
       const alerts = await this.takeBack(tx, caller, standing, dto, recorded.happenedAt, now);
       return { result, alerts: withWithdrawal(alerts, noLongerAgrees(standing, now)) };
     });
+  }
+
+  /** A rebooking raises no revision: a yes about the former flight would count for the new one. */
+  private async refuseRebooked(tx: Tx, { returnId }: CaseStanding, { readJourneys }: RecheckDto): Promise<void> {
+    if (readJourneys == null) return;
+    const journeys = await this.journeys.takenBy(tx, returnId);
+    if (!journeys.every(({ journeyId, version }) => readJourneys.includes(`${journeyId}:${String(version)}`)))
+      throw new Problem('version-changed', 412, 'The journey changed since you read it.');
   }
 
   /** A consent that does not hold is on record as taken back: another officer's "yes" two hours later does not undo it. */
