@@ -19,7 +19,6 @@ export { limited } from './http/raw-body.js';
 export type { StreamedRoute } from './http/raw-body.js';
 export { readJson } from './http/read-json.js';
 export * from './http/request-headers.js';
-export { RefuseBody } from './http/undeclared-query.js';
 export * from './logging.js';
 export { metrics } from './metrics.js';
 export * from './new-id.js';

@@ -17,7 +17,7 @@ import { observeRequests } from './http/observe-requests.js';
 import { answerOneAfterAnother } from './http/one-after-another.js';
 import { readOnBeforeAnswers } from './http/read-on.js';
 import type { StreamedRoute } from './http/raw-body.js';
-import { RefuseUndeclaredQuery } from './http/undeclared-query.js';
+import { RefuseUndeclaredInput } from './http/undeclared-input.js';
 import { loggingModule } from './logging.js';
 import { PlatformModule } from './platform.module.js';
 import { problemOf } from './problem/problem-of.js';
@@ -92,7 +92,7 @@ export async function createService(options: ServiceOptions, overrides: readonly
   const app = await instantiate(root, adapterFor(options), overrides);
   app.useLogger(app.get(Logger));
   app.useGlobalFilters(new ProblemFilter());
-  app.useGlobalInterceptors(new RefuseUndeclaredQuery());
+  app.useGlobalInterceptors(new RefuseUndeclaredInput());
   app.useGlobalPipes(problemValidationPipe());
   const fastify = app.getHttpAdapter().getInstance();
   answerOneAfterAnother(fastify);

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query, UseInterceptors } from '@nestjs/common';
+import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiAcceptedResponse, ApiBody, ApiConsumes, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IdempotencyKey, Problem, RefuseBody, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, IdempotencyKey, Problem, UuidPipe } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { jobView } from '../jobs/job-view.js';
 import { JobDto } from '../jobs/job.dto.js';
@@ -66,7 +66,6 @@ export class ImportController {
   @HttpCode(202)
   @Allows('return.import')
   @Idempotent()
-  @UseInterceptors(RefuseBody)
   @ApiAcceptedResponse({ type: JobDto, description: 'The job, being applied' })
   @ApiProblems('not-found', 'not-own-file', 'not-previewed', 'rows-refused')
   async apply(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string, @Query() query: ApplicationQuery): Promise<JobDto> {

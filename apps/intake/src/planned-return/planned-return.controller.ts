@@ -1,10 +1,10 @@
-import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Put, Query, UseInterceptors } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Put, Query } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Clock, IfMatch, RefuseBody, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, Clock, IfMatch, UuidPipe } from '@safeguard/platform';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { DraftService } from '../draft/draft.service.js';
 import type { DraftAnswer } from '../draft/draft.service.js';
@@ -155,7 +155,6 @@ export class PlannedReturnController {
   @Post(':caseRef/submission')
   @Allows('return.register')
   @Idempotent()
-  @UseInterceptors(RefuseBody)
   @ApiCreatedResponse({ type: RegisteredView })
   @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed', 'reference-taken')
   submit(
