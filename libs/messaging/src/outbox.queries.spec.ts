@@ -51,7 +51,8 @@ test('a sweep passes over the rows that another replica is taking, and does not 
   await source.query(`SET lock_timeout = '1s'`);
   await other.query('BEGIN');
   await takeExpired(other, 10, 1_000);
-  const taken = await takeExpired(source, 10, 1_000).finally(() => other.destroy());
+  const taken = await takeExpired(source, 10, 1_000);
+  await other.destroy();
   expect(taken.map(({ outboxId }) => outboxId).sort()).toEqual(ids.slice(10, 20));
 });
 

@@ -17,7 +17,7 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { requiredRechecks } from '../recheck/recheck-kind.js';
 import { departureObstacles, timeToObject } from './departure-obstacles.js';
-import type { DepartureRecord } from './departure-obstacles.js';
+import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
 
 const RECHECK_KINDS = requiredRechecks(true, []);
 /** Travels today; told a fortnight and a day ago; everything checked again yesterday. */
@@ -266,8 +266,20 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     },
     NOW,
   ],
-  ['case', 'it would be outside the window', { current: { ...TODAY, window: { earliest: '2026-03-20', latest: '2026-03-22' } } }, {}, NOW],
-  ['case', 'it lies in the future', {}, {}, after(HOUR)],
+  ['outside-window', 'it lies before', { current: { ...TODAY, window: { earliest: '2026-03-03', latest: '2026-03-05' } } }, {}, NOW],
+  ['outside-window', 'it lies after', { current: { ...TODAY, window: { earliest: '2026-02-26', latest: '2026-02-28' } } }, {}, NOW],
+  ['outside-window', 'there is none', { current: { ...TODAY, window: null } }, {}, NOW],
+  ['not-identified', 'the file does not say who travels', {}, { identified: false }, NOW],
+  ['not-named-to-partner', 'the partner may not learn whom it awaits', {}, { unnamedToPartner: true }, NOW],
+  ['stop-at-risk', 'a stop may lie in a place of risk', {}, { unplannedStops: [{ stop: 'NG', place: 'NG-ED' }] }, NOW],
+  [
+    'G-12',
+    'a child’s guardian was not told',
+    { review: reviewed({ child: true }) },
+    { notifications: [telling(['person'], after(-19 * DAY))] },
+    NOW,
+  ],
+  ['in-the-future', 'it has not happened yet', {}, {}, after(HOUR)],
 ])('%s: %s', (guard, _, differences, record, departedAt) => {
   expect(obstacles(differences, record, departedAt)).toContain(guard);
 });
@@ -295,6 +307,25 @@ test('G-14 a separation decision lets one go alone, but not without whoever came
   const brother = { ...RELATIVE, returnId: 'brother', separated: true };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);
+});
+
+test.each<[Partial<FamilyMember>, string[]]>([
+  [{}, []],
+  [{ stranded: true }, ['case', 'child-stays']],
+  [{ travelsAlong: false }, ['case', 'child-left-behind']],
+  [{ keptAtTheGate: true }, ['case', 'child-left-behind']],
+])('a separation lets no mother leave a child unassessed: %j', (differences, expected) => {
+  const child = { ...RELATIVE, returnId: 'child', separated: true, adult: false, hasChildHere: true, ...differences };
+  expect(obstacles({}, { family: [child] })).toEqual(expected);
+});
+
+test.each<[Partial<FamilyMember>, string[]]>([
+  [{}, []],
+  [{ travelsAlong: false }, ['case', 'without-parent']],
+  [{ waits: true }, ['case', 'without-parent']],
+])('nor a child leave without the parent with whom it was cleared: %j', (differences, expected) => {
+  const mother = { ...RELATIVE, returnId: 'mother', separated: true, cleared: true, ...differences };
+  expect(obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [mother] })).toEqual(expected);
 });
 
 test('T-08 is ten working days for high, critical, a child and a lift, and runs from the last one told', () => {

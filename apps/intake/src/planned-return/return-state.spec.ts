@@ -119,6 +119,23 @@ const ROWS: readonly Row[] = [
     'suspended',
     [kind],
   ]),
+  ['7 it names another review', approvedCase({ review: reviewed({ reviewId: 'newer' }) }), 'suspended', ['outcome-changed']],
+  ['7 an addition has its answers, and it was not carried on', approvedCase({ revision: 2, additiveSince: 1 }), 'suspended', ['revised']],
+  [
+    '7 a retracted one waits for no review',
+    approvedCase({ revision: 2, additiveSince: 1, review: null, approval: { ...APPROVAL, retracted: true } }),
+    'suspended',
+  ],
+  ['7 its signature is of another revision', approvedCase({ decisions: [{ ...FIRST, revision: 2 }] }), 'suspended', ['G-01']],
+  [
+    '7 at a critical level the first signature is not a senior officer’s',
+    approvedCase({
+      review: reviewed({ overallLevel: 'critical' }),
+      decisions: [FIRST, { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' }],
+    }),
+    'suspended',
+    ['G-01'],
+  ],
   ['8 approval stands', approvedCase(), 'approved', []],
   [
     '8 a re-confirmed approval stands',
@@ -159,6 +176,19 @@ const ROWS: readonly Row[] = [
   ],
   ['10 stopped before anybody decided', readyCase({ halts: ['stop'] }), 'blocked', ['G-08', 'stop']],
   ['10 stopped although only services are missing', readyCase({ halts: ['stop'], confirmations: [] }), 'blocked'],
+  ['10 a last look failed', readyCase({ lookFailed: true }), 'blocked', ['G-11', 'look-failed']],
+  [
+    '10 her entry was refused since the check of her papers',
+    readyCase({ admissionDisproved: true }),
+    'blocked',
+    ['G-09', 'admission-anew'],
+  ],
+  [
+    '10 a child travels along without a parent',
+    readyCase({ current: { ...CURRENT, childWithoutParent: true } }),
+    'blocked',
+    ['G-03', 'child-along'],
+  ],
   ['10 an objection stands', readyCase({ objections: [OBJECTION] }), 'blocked', ['G-07']],
   [
     '10 a bar open besides missing services is blocked, not awaiting',
