@@ -13,7 +13,7 @@ import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure
 import { departureCutShort, isDivertedSince } from './departure.queries.js';
 import { departedAnnouncement, refuseTooLong } from './departure.service.js';
 import { familyAdults } from './family.js';
-import { requireGuardianHeard } from './family.service.js';
+import { requireFamily, requireGuardianHeard } from './family.service.js';
 
 export type Return = 'aborted' | 'turned-back' | 'entry-refused';
 
@@ -103,8 +103,7 @@ export class AfterDepartureService {
   separate(caller: Caller, caseRef: string, revision: number, dto: SeparationDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.separate', wholeParty: true } as const;
     return this.cases.perform(caller, of, async (tx, standing) => {
-      const { partyId } = standing;
-      if (partyId === null) throw new Problem('no-family', 409, 'This return belongs to no family.');
+      const partyId = await requireFamily(tx, standing);
       if (standing.departure !== null) throw new Problem('already-departed', 409, 'A departure is on record.');
       const party = await this.cases.party(tx, standing);
       await requireGuardianHeard(tx, standing, party, dto);

@@ -93,6 +93,14 @@ test('an approved return departs when nothing stands in the way', () => {
   expect(obstacles()).toEqual([]);
 });
 
+test('a departure is cleared up to 72 hours afterwards, and never for an hour before the approval', () => {
+  expect(obstacles({}, {}, after(-72 * HOUR))).not.toContain('recorded-too-late');
+  expect(obstacles({}, {}, after(-72 * HOUR - 1))).toContain('recorded-too-late');
+  const approval = { ...APPROVAL, grantedAt: after(-HOUR) };
+  expect(obstacles({ approval }, {}, after(-HOUR))).toEqual([]);
+  expect(obstacles({ approval }, {}, after(-HOUR - 1))).toEqual(['case', 'before-approval']);
+});
+
 test('G-11: a look at papers and plan says nothing of those filed after it, and 72 hours are counted until the journey leaves', () => {
   const looks = (differences: object) => ({ rechecks: RECORD.rechecks.map((look) => ({ ...look, ...differences })) });
   expect(obstacles({}, looks({ plannedSince: true }))).toEqual(['G-11', 'papers-and-plan']);

@@ -130,10 +130,11 @@ async function heldFor(hours: number, file: CaseFile): Promise<void> {
   await intake.act('selim.senior', file, 'stop/end', REASONS);
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body.state).toBe('approved');
 }
-const family = async () => {
+const family = async (kind = 'family') => {
   const partyId = randomUUID();
-  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`, [
     partyId,
+    kind,
   ]);
   return partyId;
 };
@@ -2038,6 +2039,16 @@ describe('a family', () => {
     expect((await depart(one)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-14: companions are no family: one leaves without the other, and nobody is separated, named a parent or taken out', async () => {
+    const [one, other] = (await givenTravellers(2, { partyId: await family('companions') }, { aboard: 1 })) as [CaseFile, CaseFile];
+    for (const [path, body] of [
+      ['family/removal', { remove: other.caseRef }],
+      ['separation', { parent: other.caseRef }],
+    ] as const)
+      expect((await intake.act('sara.senior', one, path, { ...REASONS, ...body })).body).toMatchObject({ type: '/problems/no-family' });
+    expect((await depart(one)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: a separation that concerns a child says how the guardian was heard', async () => {
     const [one] = (await givenTravellers(1, { partyId: await family(), child: true }, { second: true })) as [CaseFile];
     const silent = await intake.act('sara.senior', one, 'separation', REASONS);
@@ -2197,6 +2208,7 @@ describe('what happens on the way', () => {
       intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', happenedAt, scheduledArrivalAt }, {});
     await diverted(at('14'), at('18'));
     expect((await diverted(at('12'), at('23'))).status).toBe(200);
+    expect((await diverted(at('14'), at('09'))).body.errors).toMatchObject([{ pointer: '#/scheduledArrivalAt', rule: 'after-departure' }]);
     await diverted(at('15'), at('19'));
     const awaited = () => intake.partner.neighbour.of(ReturnDeparted, file.caseRef).map((departed) => departed['scheduledArrivalAt']);
     await until(() => awaited().includes(at('19')));
@@ -2420,6 +2432,7 @@ describe('outside clearance', () => {
 test('no letter says that a return was approved when its approval fell, and it was closed or the person removed', async () => {
   await intake.clock.moveTo(new Date());
   const ends = [
+    ['withdrawal', { by: 'authority', ...REASONS }, { revision: 1 }],
     ['closing', { reason: 'transferred', explanation: REASONS.reasons }, { revision: 1 }],
     ['departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {}],
   ] as const;

@@ -23,6 +23,13 @@ const refusal = (detail: string): FieldProblems => new FieldProblems([{ pointer:
 const toMonitors = (standing: CaseStanding, reason: string, at: Date): object =>
   raised('AL-37', standing, { at, subject: subjectOf(newId()), reasons: [reason], audience: [{ role: 'monitor' }] });
 
+/** The id of its family, or `no-family` 409: a party of companions is none. */
+export async function requireFamily(tx: Tx, { partyId }: CaseStanding): Promise<string> {
+  if (partyId === null || (await partyKind(tx, partyId)) !== 'family')
+    throw new Problem('no-family', 409, 'This return belongs to no family.');
+  return partyId;
+}
+
 /** Whoever is not reviewed yet may be a child. */
 export async function requireGuardianHeard(
   tx: Tx,
@@ -90,8 +97,7 @@ export class FamilyService {
     const right = 'return.untie-family';
     const removedReturn = dto.remove.toLowerCase();
     return this.cases.perform(caller, { caseRef, revision, right, wholeParty: true }, async (tx, standing, now) => {
-      if (standing.partyId === null || (await partyKind(tx, standing.partyId)) !== 'family')
-        throw new Problem('no-family', 409, 'This return belongs to no family.');
+      await requireFamily(tx, standing);
       const party = await this.cases.party(tx, standing);
       // A child on his return would go out of the family with him.
       const childless = party.filter((each) => !agesOf(each).concernsChild);
