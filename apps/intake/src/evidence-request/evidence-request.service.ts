@@ -131,7 +131,7 @@ export class EvidenceRequestService {
       const request = await findRequest(tx, requestId);
       if (request?.returnId !== standing.returnId) throw new Problem('not-found', 404, 'There is no such request on this case.');
       if (request.answeredAt !== null || request.endedAt !== null) {
-        throw new Problem('request-over', 409, 'This request was answered or ended.', { status: statusOf(request, now) });
+        throw new Problem('request-over', 409, 'This request was answered or ended.', { state: statusOf(request, now) });
       }
       const { kind, result } = await work(tx, request, now);
       await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });

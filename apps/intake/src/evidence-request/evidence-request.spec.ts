@@ -18,10 +18,11 @@ import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '
 import request from 'supertest';
 import type { Response, Test } from 'supertest';
 import { ReceivedFiles } from '../evidence-file/received-files.service.js';
+import { VirusScanner } from '../evidence-file/virus-scanner.client.js';
 import { SupportService } from '../support/support.service.js';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { addReview } from '../../test/case-file.js';
-import { pdf } from '../../test/file-services.js';
+import { EICAR, pdf, testClamd } from '../../test/file-services.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { safeguards } from '../../test/standing.js';
 import { isForAnotherPlan } from './another-plan.js';
@@ -601,6 +602,39 @@ test('of answers that come at once one counts, and only its file stays', async (
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
 });
 
+test.each([
+  ['withdrawal', { by: 'authority', reasons: 'The return is not planned any more.' }],
+  ['closing', { reason: 'transferred', explanation: 'So the case came to its end.' }],
+  ['evidence-requests/:id/reminder', {}],
+])('a link that ends while its file is on the way (%s) says so, and nothing stays', async (path, body) => {
+  const of = await registered();
+  const { link, requestId } = await ask(of);
+  const files = intake.app.get(ReceivedFiles);
+  const receive = files.receive.bind(files);
+  const overtaken: typeof receive = async (...sent) => {
+    const file = await receive(...sent);
+    await intake.act('sara.senior', of, path.replace(':id', requestId), body);
+    return file;
+  };
+  mock.method(files, 'receive', overtaken, { times: 1 });
+  expect(await fill(link, signed(of), pdf('late'))).toMatchObject({ status: 410, text: (await show(link)).text });
+  expect(await evidenceOf(of)).toEqual([]);
+  expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
+});
+
+test('an infected file is called so; the answer counts without it, and nobody is reminded of it', async () => {
+  const of = await registered();
+  const { link, requestId } = await ask(of);
+  const clamd = await testClamd();
+  mock.method(intake.app.get(VirusScanner), 'begin', () => new VirusScanner(clamd.address).begin(), { times: 1 });
+  const { text } = await fill(link, signed(of), Buffer.concat([pdf('infected'), Buffer.from(EICAR)]));
+  await clamd.close();
+  expect(text).toContain(`id="wrong-file">${REQUEST_TEXTS.fr.infectedFile}`);
+  expect((await fill(link, signed(of))).status).toBe(200);
+  const { body } = await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {});
+  expect(body).toMatchObject({ type: '/problems/request-over', status: 409, state: 'answered' });
+});
+
 test('what is missing or wrong is marked on the page, and nothing is recorded until it is right', async () => {
   const of = await registered();
   const { link } = await ask(of);
@@ -609,6 +643,7 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
     [{ ...signed(of), date: today(30) }, undefined, REQUEST_TEXTS.fr.wrongDate],
     [{ ...signed(of), date: 'yesterday' }, undefined, REQUEST_TEXTS.fr.wrongDate],
     [{ ...signed(of), until: today(300) }, undefined, REQUEST_TEXTS.fr.wrongDate],
+    [{ ...signed(of), until: [today(1), today(2)] }, undefined, REQUEST_TEXTS.fr.missing],
     [{ ...signed(of), register: ' ' }, undefined, REQUEST_TEXTS.fr.missing],
     [{ ...signed(of), person: of.caseRef }, undefined, REQUEST_TEXTS.fr.missing],
     [{ ...signed(of), outcome: 'perfect' }, undefined, REQUEST_TEXTS.fr.missing],
@@ -774,7 +809,10 @@ test('ten thousand parts, a form that breaks off, one without an end or a bounda
   expect((await post('application/x-www-form-urlencoded', 'outcome=favourable')).status).toBe(415);
   expect(await evidenceOf(of)).toHaveLength(0);
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
-  expect((await post(form, `${good.join('')}--b--`)).status).toBe(200);
+  expect((await post('application/json', '{}')).status).toBe(415);
+  // As a browser sends it where no file was chosen.
+  const noFile = '--b\r\ncontent-disposition: form-data; name="file"; filename=""\r\ncontent-type: application/octet-stream\r\n\r\n\r\n';
+  expect((await post(form, `${good.join('')}${noFile}--b--`)).status).toBe(200);
 });
 
 test('the page speaks nine languages, one of them from right to left, runs nothing and is light', async () => {

@@ -47,7 +47,7 @@ export class ImportApplicationService {
       if (job === undefined) throw jobNotFound();
       // Its rows become the word of whoever applies it: under a colleague's name their author could decide on his own assessment.
       if (job.createdBy !== caller.userId) throw new Problem('not-own-file', 403, 'A file is applied by the account that sent it.');
-      if (job.status !== 'previewed') throw new Problem('not-previewed', 409, 'Only a previewed file is applied.', { status: job.status });
+      if (job.status !== 'previewed') throw new Problem('not-previewed', 409, 'Only a previewed file is applied.', { state: job.status });
       if (allOrNothing && job.refused > 0) {
         throw new Problem('rows-refused', 409, 'Rows of the file are refused, and the whole file was asked for.', { refused: job.refused });
       }

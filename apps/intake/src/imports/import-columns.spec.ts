@@ -435,6 +435,21 @@ describe('JSON lines', () => {
   test.each([
     [[], [['', 'is-object']]],
     ['text', [['', 'is-object']]],
+    [{ travelWindow: [] }, [['travelWindow', 'is-object']]],
+    [{ persons: {} }, [['persons', 'is-array']]],
+    [{ placesOfRisk: Array(51).fill({ place: 'AL-11' }) }, [['placesOfRisk', 'array-max-size']]],
+    [{ placesOfRisk: [{ place: 'AL-11', reason: 'x'.repeat(501) }] }, [['placesOfRisk/0/reason', 'length']]],
+    [{ placesOfRisk: [{ place: 'AL-11', reason: 'a\u0007b' }] }, [['placesOfRisk/0/reason', 'text']]],
+    [{ addedServices: ['SV-01', 'SV-01'] }, [['addedServices', 'array-unique']]],
+    [{ externalReferences: Array(2).fill({ system: 'a', number: '1' }) }, [['externalReferences', 'array-unique']]],
+    [{ party: {} }, [['party', 'party']]],
+    [{ persons: [{ travelFitness: 'unfit' }] }, [['persons/0/travelFitness', 'among-facts']]],
+    [{ persons: [{ key: 'a' }, { key: 'a', role: 'accompanying' }] }, [['persons', 'unique']]],
+    [{ persons: [{ identity: { names: [{ given: null }] } }] }, [['persons/0/identity/names/0', 'name']]],
+    [
+      { persons: [{ identity: { names: [{ full: 'Ana Berta Clara Dora Emil Fatma Goran Ilir Jonas Karim Lena Marko Nadia' }] } }] },
+      [['persons/0/identity/names/0', 'name-words']],
+    ],
     [{}, [['', 'empty']]],
     [{ prs_Gender: 'Feminine', fileNumber: 'F-1', nonsense: 1 }, [['nonsense', 'unknown-column']]],
     // What a converter makes of a table without a header: the first person names the members of every line.
@@ -469,4 +484,9 @@ test('"NA", "No", "NR" and "DK" may say that nothing is known: nobody was recrui
   expect(read('Namibia')).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'NA', stage: 'recruitment' }]);
   // There they are among the publisher's choices.
   expect(accepted(row({ prs_Citizenship: 'DK NR' }))).toHaveProperty('input.facts.nationalities', ['DK', 'NR']);
+});
+
+test('a man, a number of years, and a flag of 0, which says nothing', () => {
+  const read = row({ gender: 'Man', yearsAway: '3', meansThreats: '0' });
+  expect('accepted' in read && [read.accepted.input.facts, read.accepted.hints]).toEqual([{ gender: 'masculine', yearsAway: 3 }, []]);
 });

@@ -29,6 +29,8 @@ test.each([
   ['prs_FirstName,cas_Status', ',Open', 'nothing-read'],
   ['vic_MethodsOfControl,prs_FirstName', 'DebtBondage;PhysicalThreats,', 'accepted'],
   ['prs_FirstName,fileNumber', '"Example, Ada","12,4"', 'accepted'],
+  ['fileNumber,prs_FirstName', 'H-4,Zo\uFFFD', 'prs_FirstName text'],
+  ['fileNumber,ageBroad', 'H-4,23--17', 'ageBroad unknown-value'],
   ['fileNumber,prs_FirstName', 'H-4,', 'accepted'],
 ])('under %s the row %s: %s', async (header, row, outcome) => {
   expect(await read([header, row])).toEqual([[2, outcome]]);
@@ -84,4 +86,11 @@ test('a header that may be a person’s row is refused as that, not as missing',
     rule: 'header',
     detail: expect.stringContaining('remove the rows above'),
   });
+});
+
+test('whoever sends cells under no column name is told that they are not read', async () => {
+  expect(await read(['fileNumber,,prs_FirstName', 'H-4,threatened,Ada'])).toEqual([
+    [2, 'accepted'],
+    'cells under columns without a name are not read',
+  ]);
 });

@@ -2,6 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
+import { encodeCursor } from '@safeguard/persistence';
 import { ctdcRecords, publishersFile, until } from '@safeguard/testing';
 import supertest from 'supertest';
 import writeXlsx from 'write-excel-file/node';
@@ -543,10 +544,32 @@ test('a job belongs to its organisation', async () => {
   expect(list.body.next).toEqual(expect.any(String));
 });
 
+test('jobs and refusals come page by page, also from the middle of a row; a made-up cursor is refused', async () => {
+  await upload('prs_FirstName\nEarlier', 'text/csv');
+  const { body: job } = await upload('prs_FirstName,fileNumber\n#REF!,#REF!\n#REF!,P-1', 'text/csv');
+  for (const [path, madeUp] of [
+    ['', ['x']],
+    [`/${job.jobId}/refusals`, [2, 2 ** 31]],
+  ] as const) {
+    const page = async (query: object) =>
+      (
+        await http
+          .get(`/api/jobs/intake${path}`)
+          .query(query)
+          .set(await as())
+      ).body;
+    const first = await page({ limit: 1 });
+    const second = await page({ limit: 2, cursor: first.next });
+    expect([...first.items, ...second.items]).toEqual((await page({ limit: 3 })).items);
+    expect((await page({ cursor: encodeCursor(madeUp) })).type).toBe('/problems/bad-cursor');
+  }
+});
+
 test('cancelled: what waits is emptied, and nothing is applied any more', async () => {
   const { body: job } = await upload('prs_FirstName\nCancelia', 'text/csv');
   const cancelled = await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as('omar.officer'));
   expect([cancelled.status, cancelled.body.status]).toEqual([200, 'cancelled']);
+  expect((await apply(job.jobId)).body).toMatchObject({ type: '/problems/not-previewed', state: 'cancelled' });
   const detail = { status: 'previewed', createdBy: expect.stringContaining('olga.officer'), accepted: job.rows.accepted, applied: 0 };
   expect((await intake.outside.query('SELECT * FROM audit_entry WHERE subject = $1', [job.jobId])).rows).toMatchObject([
     { action: 'return.cancel-import', actor: expect.stringContaining('omar.officer'), detail },

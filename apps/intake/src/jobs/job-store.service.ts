@@ -32,7 +32,7 @@ const ENDED = ['done', 'failed', 'cancelled'];
 
 export const jobNotFound = (): Problem => new Problem('not-found', 404, 'There is no such job, or it is not one of your organisation.');
 
-const jobEnded = ({ status }: Job): Problem => new Problem('job-ended', 409, 'This job has ended already.', { status });
+const jobEnded = ({ status }: Job): Problem => new Problem('job-ended', 409, 'This job has ended already.', { state: status });
 
 /** Long work of an organisation: asked for, looked at, carried on by whoever holds its lease. */
 @Injectable()
