@@ -14,7 +14,8 @@ import {
   safeguards,
 } from '../../test/standing.js';
 import { clearance } from '../clearance/clearance.js';
-import type { CaseStanding } from '../planned-return/case-standing.js';
+import type { CaseStanding, Decision } from '../planned-return/case-standing.js';
+import { compactSafeguards } from '../risk-review/reviewed-safeguards.js';
 import { approvalObstacles, reconfirmationObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
 import { openAdvisories } from './decision-answers.js';
@@ -105,6 +106,11 @@ describe('G-01', () => {
   });
 });
 
+test('a residual safeguard that comes without its condition is open', () => {
+  const { open, residual } = compactSafeguards([{ code: 'SG-22', effect: 'blocks', status: 'residual' }]);
+  expect([open, residual]).toEqual([[{ code: 'SG-22', effect: 'blocks', standing: 'adverse' }], []]);
+});
+
 test('an open advisory safeguard asks for an answer and blocks nothing', () => {
   const standing = readyCase({ review: reviewed({ safeguards: safeguards({ open: [{ code: 'SG-33', effect: 'advisory' }] }) }) });
   expect(obstacles(standing)).toEqual([]);
@@ -113,12 +119,12 @@ test('an open advisory safeguard asks for an answer and blocks nothing', () => {
 
 describe('re-confirmation', () => {
   const suspended = { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } };
-  const reconfirm = (differences: Partial<CaseStanding>, roles = ['officer']): string[] => {
+  const reconfirm = (differences: Partial<CaseStanding>, roles = ['officer'], assessors: string[] = []): string[] => {
     const standing = approvedCase({ approval: suspended, ...differences });
     const obstacles = reconfirmationObstacles(standing, clearance(standing, NOW), {
       userId: 'omar.officer',
       roles,
-      assessors: [],
+      assessors,
       resolvers: [],
       freers: [],
     });
@@ -128,6 +134,22 @@ describe('re-confirmation', () => {
   test('by anyone entitled, once everything holds again', () => {
     expect(reconfirm({})).toEqual([]);
     expect(reconfirm({ confirmations: [] })).toEqual(expect.arrayContaining(['G-06']));
+  });
+
+  test('not by who assessed the danger', () => {
+    expect(reconfirm({}, ['officer'], ['omar.officer'])).toEqual(['G-01', 'assessor-decides']);
+  });
+
+  test.each<[string, Partial<Decision>]>([
+    ['same-person', { decidedBy: FIRST.decidedBy }],
+    ['not-entitled', { decidedRole: 'officer' }],
+    ['T-06', { decidedAt: after(7 * DAY, FIRST.decidedAt) }],
+  ])('not on a second signature that does not count: %s', (why, differences) => {
+    const second: Decision = { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer', ...differences };
+    expect(reconfirm({ review: reviewed({ overallLevel: 'high' }), decisions: [FIRST, second] }, ['senior-officer'])).toEqual([
+      'G-01',
+      why,
+    ]);
   });
 
   test('never of what was never approved', () => {

@@ -561,6 +561,26 @@ test('several at once: each is judged by itself, and a repetition answers the sa
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns: twice })).status).toBe(422);
 });
 
+test('several at once, clicked twice: the slower click answers as the faster did', async () => {
+  const file = await suspendedCase();
+  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  const [key, returns] = [randomUUID(), [{ caseRef: file.caseRef, revision: 1, ...REASONS }]];
+  const click = () => intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
+  const [one, two] = await Promise.all([click(), click()]);
+  expect(one.body.returns).toMatchObject([{ outcome: 'reconfirmed' }]);
+  expect([two.body, await intake.count('approval', file)]).toEqual([one.body, 2]);
+});
+
+test('an approval that waits for the review of an addition is neither given again nor re-confirmed', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  await revise(intake.acts, file.returnId, 2, { additive: true });
+  await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+  const refusal = async (act: string, body: object) => (await intake.act('olga.officer', file, act, body, { revision: 2 })).body.type;
+  expect(await refusal('decision', APPROVE)).toBe('/problems/already-approved');
+  expect(await refusal('reconfirmation', REASONS)).toBe('/problems/not-suspended');
+});
+
 describe('danger that a partner reports', () => {
   const about = ({ caseRef }: CaseFile, version: number) => ({
     caseRef,

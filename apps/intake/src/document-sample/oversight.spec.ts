@@ -337,6 +337,9 @@ test('the data protection officer sees who opened an identity of the own authori
   expect(opened.status).toBeLessThan(300);
   const { items } = (await intake.get('dina.dpo', '/api/identity-accesses?action=identity.emergency&limit=1')).body;
   expect(items).toEqual([expect.objectContaining({ caseRef, organisation: 'monitor-rapporteur' })]);
+  const page = async (query: string) => (await intake.get('dina.dpo', `/api/identity-accesses?${query}`)).body;
+  const first = await page('limit=1');
+  expect([first.items, (await page(`limit=1&cursor=${first.next}`)).items]).toEqual([items, body.items]);
   expect((await intake.get('dora.dpo', '/api/identity-accesses')).body.items).toEqual([]);
   expect((await intake.get('mona.monitor', '/api/identity-accesses')).status).toBe(403);
   expect((await intake.get('dina.dpo', '/api/erasures')).body).toMatchObject({ held: [], due: [] });

@@ -1,10 +1,13 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { connect, createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { setTimeout } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
@@ -26,6 +29,7 @@ import { newFileKey, sealFile } from './file-seal.js';
 import { FileStore } from './file-store.js';
 import { FileUpkeep } from './file-upkeep.service.js';
 import { ReceivedFiles } from './received-files.service.js';
+import { Scan } from './virus-scanner.client.js';
 
 let intake: ActingIntake;
 let clamd: TestClamd;
@@ -181,6 +185,33 @@ test.each<[string, Buffer, string]>([
   expect(answer.status).toBe(422);
   expect(onDisk()).toEqual(before);
   expect(await intake.count('evidence_file', file)).toBe(0);
+});
+
+test.each(['catches up', 'gives up'])('a file waits for a scanner that is behind, until it %s', async (how) => {
+  const slow = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
+  await once(slow, 'listening');
+  const scan = new Scan(connect((slow.address() as AddressInfo).port, '127.0.0.1'));
+  const [socket] = (await once(slow, 'connection')) as [Socket];
+  slow.close();
+  const written = scan.write(Buffer.alloc(32 * 1_048_576));
+  expect(await Promise.race([written, setTimeout(50, 'waits')])).toBe('waits');
+  if (how === 'gives up') socket.destroy();
+  else socket.resume().on('end', () => socket.end('stream: OK\0'));
+  await written;
+  await scan.write(Buffer.from('the rest'));
+  expect(await scan.isClean().catch((error: unknown) => error)).toEqual(
+    how === 'gives up' ? expect.objectContaining({ slug: 'scanner-unavailable' }) : true,
+  );
+});
+
+test('no file is put on a return that has ended, and JSON is no file', async () => {
+  const file = await intake.given();
+  expect((await intake.act('olga.officer', file, 'files', {}, {})).status).toBe(415);
+  await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The return is not planned any more.' });
+  const open = await intake.given();
+  const { fileId } = (await upload('olga.officer', open, pdf('late'))).body as { fileId: string };
+  const { body } = await intake.act('olga.officer', open, `files/${fileId}/attachments`, { cases: [{ caseRef: file.caseRef }] }, {});
+  expect(body).toMatchObject({ type: '/problems/case-ended', cases: [file.caseRef] });
 });
 
 test('an infected file stays on record as refused; what the scanner did not look at is not kept', async () => {

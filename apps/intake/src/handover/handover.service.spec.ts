@@ -571,6 +571,45 @@ describe('with a flight booked', () => {
     expect((await intake.act('olga.officer', file, 'departure', {})).body).toMatchObject({ state: 'departed' });
   }
 
+  const called = (full: string, birthDate = '1990-05-06') => ({ names: [{ full }], birthDate });
+
+  test('nobody leaves for a partner who would not be told her name', async () => {
+    const file = await registered({}, [], false, called('Una Untold'));
+    const obstacles = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body.obstacles;
+    const unnamed = expect.objectContaining({ code: 'not-named-to-partner' });
+    await intake.act('omar.officer', file, 'decision', APPROVE);
+    expect(await obstacles()).toContainEqual(unnamed);
+    await say(file, 'CN-02', true);
+    expect(await obstacles()).not.toContainEqual(unnamed);
+  });
+
+  test('nobody signs for the age that she had yesterday', async () => {
+    const file = await registered({}, [], true, called('Bea Birthday', dayFromNow(2 - Math.floor(21 * 365.25))));
+    await intake.clock.advance({ days: 4 });
+    expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body.obstacles).toMatchObject([{ code: 'G-02' }]);
+    expect([await intake.count('return_revision', file), await intake.count('decision', file)]).toEqual([2, 0]);
+  });
+
+  const sister = (name: string) => ({ role: 'accompanying', relation: 'sibling', identity: called(name) });
+  const viewOf = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
+  const saysNo = async (file: CaseFile, personRef: string) =>
+    (await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'fails', personRef })).body;
+
+  test('her sister’s no at the last look suspends an enforced return, and is not written down as hers', async () => {
+    const file = await booked([sister('Nora Against')]);
+    expect((await saysNo(file, file.caseRef)).errors).toMatchObject([{ pointer: '#/personRef', rule: 'person-of-return' }]);
+    expect(await saysNo(file, (await viewOf(file)).persons[1].personRef)).toMatchObject({ state: 'suspended', revision: 1 });
+  });
+
+  test('the no of a sister who was taken off the return is no finding about who stays on it', async () => {
+    const file = await registered({}, [sister('Lida Removed')], true, called('Mira Remaining'));
+    const { personRef } = (await viewOf(file)).persons[1];
+    await revise(file, { role: 'principal', personRef: file.principal });
+    expect((await say(file, 'CN-01', false, personRef)).status).toBe(201);
+    expect(await saysNo(file, personRef)).toMatchObject({ revision: 2 });
+    expect(await intake.count('evidence', file)).toBe(0);
+  });
+
   test('and taken, her birth date is not corrected while the partner waits; that somebody else left is heard', async () => {
     const file = await booked();
     await depart(file);
@@ -581,12 +620,13 @@ describe('with a flight booked', () => {
     expect(await intake.alert('AL-16', file)).toMatchObject({ reasons: ['joined-after-departure'] });
   });
 
-  test.each(['stopped', 'not met'])('and taken, the birth date of who is %s is corrected: she may never arrive', async (how) => {
+  test.each(['stopped', 'missing', 'not met'])('and taken, the birth date of who is %s is corrected: she may never arrive', async (how) => {
     const file = await booked();
     await depart(file);
     const [at, partnerId] = [intake.clock.now().toISOString(), crypto.randomUUID()];
     const missed = messageOf(ArrivalMissed, { caseRef: file.caseRef, version: 1, partnerId, at, cause: 'not-met' });
-    if (how === 'stopped') await intake.act('olga.officer', file, 'stop', { reasons: 'She is said to be sixteen years old.' }, {});
+    const cause = how === 'missing' ? 'person-missing' : 'stop';
+    if (how !== 'not met') await intake.act('olga.officer', file, 'stop', { cause, reasons: 'She is said to be sixteen years old.' }, {});
     else await intake.app.get(ArrivalService).other('missed', [received(missed)]);
     expect((await revise(file, { role: 'principal', identity: { ...IDENTITY, birthDate: dayFromNow(-6000) } })).status).toBe(200);
   });

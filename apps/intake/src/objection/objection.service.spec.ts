@@ -40,6 +40,16 @@ const keysOf = (message: { readonly type: string }, code: string, file: CaseFile
     .filter((key) => key.startsWith(code) && key.endsWith(file.caseRef));
 const readyAgain = async (file: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).status;
 
+test('a counsellor is shown neither review nor support, which a representative needs to object', async () => {
+  const file = await intake.given();
+  const seenBy = async (user: 'konrad.counsellor' | 'rita.representative', role: string) => {
+    await invite(file, user, role);
+    return (await intake.get(user, `/api/returns/${file.caseRef}`)).body;
+  };
+  expect(await seenBy('konrad.counsellor', 'counsellor')).toMatchObject({ review: null, support: null });
+  expect(await seenBy('rita.representative', 'representative')).toMatchObject({ review: expect.anything(), support: expect.anything() });
+});
+
 describe('an objection', () => {
   test('of the monitor blocks at once, tells the senior officers (AL-11), and is dismissed by one who took no part', async () => {
     const file = await intake.given();
@@ -53,6 +63,11 @@ describe('an objection', () => {
     expect((await resolve('salma.senior', lodged.body.objectionId)).status).toBe(404);
     expect((await resolve('mona.monitor', lodged.body.objectionId)).status).toBe(403);
     expect((await resolve('sara.senior', randomUUID())).status).toBe(404);
+    const movedOver = { sub: 'mona.monitor', organisation: 'authority-north', roles: ['senior-officer'] };
+    expect((await resolve(movedOver, lodged.body.objectionId)).body).toMatchObject({ status: 403, refusals: ['own-objection'] });
+    const dismissal = { outcome: 'dismissed', about: ['travelWindow'], ...REASONS };
+    const mixed = await intake.post('sara.senior', `/api/objections/${lodged.body.objectionId}/resolution`, dismissal);
+    expect(mixed.body.errors).toMatchObject([{ pointer: '#/about', rule: 'upheld-only' }]);
     const resolved = await resolve('sara.senior', lodged.body.objectionId);
     expect(resolved.body).toMatchObject({ state: 'ready-for-decision' });
     expect(await intake.heard(intake.notification, ReturnObjectionResolved, file)).toMatchObject({ outcome: 'dismissed' });

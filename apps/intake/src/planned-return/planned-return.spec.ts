@@ -298,6 +298,8 @@ describe('registration', () => {
     ['issued by somebody else’s account', { kind: 'EV-17', basis: 'issued', issuerRole: 'physician' }, 'evidence-basis'],
     ['valid for longer than its kind', { kind: 'EV-17', validUntil: '2199-01-01' }, 'evidence-validUntil'],
     ['without an end where one is due', { kind: 'EV-17', validUntil: null }, 'evidence-validUntil'],
+    ['that ends before it begins', { kind: 'EV-17', validUntil: '2001-01-01' }, 'evidence-validUntil'],
+    ['that ends on no day', { kind: 'EV-17', validUntil: 'soon' }, 'evidence-validUntil'],
     ['a document check without its end', { kind: 'EV-28' }, 'evidence-validUntil'],
     ['a document check that never ends', { kind: 'EV-28', issuerRole: 'officer', validUntil: null }, 'evidence-validUntil'],
     ['of no kind at all', { kinds: [], outcome: 'adverse' }, 'array-min-size'],
@@ -1605,6 +1607,16 @@ describe('evidence', () => {
       const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: first }, along);
       await says(caseRef, { facts: { bestInterestsOutcome: second } }, 'gabor.guardian');
       expect(await ofChild(caseRef)).toBe('against-return');
+    });
+
+    test('nor is the word of another guardian, although she has repeated it', async () => {
+      const { caseRef } = await registered(withChild());
+      await says(caseRef, { facts: { bestInterestsOutcome: 'against-return' }, act: { whose: 'guardian' } });
+      await invite(caseRef, 'gabor.guardian', 'guardian');
+      for (const bestInterestsOutcome of ['for-return', 'against-return', 'pending', 'for-return']) {
+        await says(caseRef, { facts: { bestInterestsOutcome } }, 'gabor.guardian');
+        expect(await ofChild(caseRef)).toBe('against-return');
+      }
     });
 
     test('a guardian says what was determined for a child of whom nobody has said anything', async () => {

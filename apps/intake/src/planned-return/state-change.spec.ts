@@ -1,6 +1,6 @@
-import { ReturnUpdated } from '@safeguard/contracts';
+import { ReturnClosed, ReturnRefused, ReturnUpdated } from '@safeguard/contracts';
 import { validateSync } from 'class-validator';
-import { NOW, readyCase } from '../../test/standing.js';
+import { FIRST, NOW, readyCase } from '../../test/standing.js';
 import { raised } from '../act/raised.js';
 import { waitEnded } from '../act/wait-ended.js';
 import type { CaseStanding } from './case-standing.js';
@@ -22,6 +22,16 @@ test('whoever has a case open hears of an act, and of other reasons, that leave 
     expect(change).toMatchObject({ eventVersion: 4, messages: [{ caseRef: ready.caseRef, version: 4 }] });
     expect(change.messages[0]).toBeInstanceOf(ReturnUpdated);
   }
+});
+
+test.each([
+  ['refused', { decisions: [{ ...FIRST, outcome: 'refuse' }] }, ReturnRefused],
+  ['withdrawn', { withdrawnAt: NOW }, ReturnClosed],
+] as const)('whoever awaits her hears that the return is %s again, once a removal is unsaid', (_, differences, message) => {
+  const stored = { ...readyCase().stored, state: 'departed-outside', announcedState: 'departed-outside' } as const;
+  const standing = readyCase({ ...differences, stored });
+  const told = stateChange(standing, deriveState(standing, NOW), NOW, []).messages.filter((each) => each instanceof message);
+  expect(told.map((each) => validateSync(each).map(({ property }) => property))).toEqual([[]]);
 });
 
 test('who left without support is not out of it: that alert is ended by whoever finds partners', () => {

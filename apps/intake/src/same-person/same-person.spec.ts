@@ -10,7 +10,10 @@ import {
   ReturnRevised,
   ReturnSubmitted,
 } from '@safeguard/contracts';
+import { Outbox } from '@safeguard/messaging';
+import { transactionsToken } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
+import type { Portion } from '@safeguard/platform';
 import { SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
@@ -33,6 +36,7 @@ import { EnteredAgainByName1781200200000 } from '../migrations/1781200200000-ent
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { SamePersonWorker } from './same-person.worker.js';
+import { SecondLookService } from './second-look.service.js';
 
 let intake: ActingIntake;
 let south: pg.Client;
@@ -104,6 +108,33 @@ test('a refusal is not walked around by registering again, in another authority 
     role: 'senior-officer',
     organisation: 'authority-north',
   });
+});
+
+test('earlier files are reviewed once, and not by who registered the later one', async () => {
+  const persons = [{ identity: { names: [{ given: 'Drita', family: 'Madeup-Herself' }], birthDate: '1994-07-08' } }];
+  await intake.post('olga.officer', '/api/returns', { persons });
+  const file = (await intake.post('sara.senior', '/api/returns', { persons })).body;
+  const { relatedFiles } = await view(file);
+  expect((await review('sara.senior', file, relatedFiles)).body.type).toBe('/problems/separation-of-duties');
+  expect((await review('selim.senior', file, relatedFiles)).status).toBe(200);
+  expect((await review('selim.senior', file, relatedFiles)).body.type).toBe('/problems/nothing-held');
+});
+
+test('the second look goes on after a full page, and sees every act once', async () => {
+  const { caseRef } = (await intake.post('olga.officer', '/api/returns', {})).body;
+  await intake.act('olga.officer', { caseRef }, 'stop', { reasons: REASONS }, {});
+  const seen: string[] = [];
+  class OneByOne extends Portions {
+    override async take<Row extends { readonly caseRef: string }>(_: number, query: (portion: Portion) => Promise<Row[]>): Promise<Row[]> {
+      const rows = await super.take(1, query);
+      seen.push(...rows.map((row) => row.caseRef));
+      return rows;
+    }
+  }
+  // Not the one of the worker, which would turn the pages too.
+  const looks = new SecondLookService(intake.app.get(transactionsToken('worker')), intake.app.get(Outbox), intake.clock);
+  while ((await looks.next(new OneByOne())) > 0);
+  expect(seen.filter((each) => each === caseRef)).toHaveLength(2);
 });
 
 test('related to a case are its party, the other files of its people with any authority, and theirs of each other; no namesakes', async () => {
