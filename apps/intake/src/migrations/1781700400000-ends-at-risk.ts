@@ -3,9 +3,11 @@ import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const STOPS = 'unnest(coalesce(j.stops, j.countries[2:cardinality(j.countries) - 1]))';
-const THEN_BOOKED =
-  'FROM booked b WHERE b.recorded_at < filed.recorded_at AND NOT b.cancelled ORDER BY b.recorded_at DESC, b.version DESC LIMIT 1';
+// A cancellation is a further version, and one that she was taken off is none of hers: the earlier ones do not show either.
+const STILL_HERS = 'b.journey_id = ANY (public.journeys_at(of_return, filed.recorded_at))';
+const THEN_BOOKED = `FROM booked b WHERE b.recorded_at < filed.recorded_at AND ${STILL_HERS} ORDER BY b.recorded_at DESC, b.version DESC LIMIT 1`;
 const CHANGES: Change[] = [
+  ['NOT b.cancelled', STILL_HERS],
   [') AS stops', `) AS stops,\n           (SELECT b.region ${THEN_BOOKED}) AS region`],
   [
     `${STOPS} s (code)`,
@@ -22,10 +24,12 @@ export class EndsAtRisk1781700400000 implements MigrationInterface {
   readonly name = 'EndsAtRisk1781700400000';
 
   async up(db: QueryRunner): Promise<void> {
-    await db.query(changed('unplanned_stops', CHANGES));
+    await db.query(`${changed('unplanned_stops', CHANGES)}
+GRANT EXECUTE ON FUNCTION journeys_at TO intake_acts;`);
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(changed('unplanned_stops', undone(CHANGES)));
+    await db.query(`${changed('unplanned_stops', undone(CHANGES))}
+REVOKE EXECUTE ON FUNCTION journeys_at FROM intake_acts;`);
   }
 }
