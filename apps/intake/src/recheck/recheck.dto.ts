@@ -26,7 +26,7 @@ export class RecheckDto extends ActDto {
   @ApiPropertyOptional({
     type: [String],
     maxItems: 100,
-    description: 'Each journey as it was read, `journeyId:version`: 412 where the return has another by now. Never asked of `fails`.',
+    description: 'Each journey as it was read, `journeyId:version`: 412 unless the return has exactly these. Never asked of `fails`.',
   })
   @IsOptional()
   @IsArray()

@@ -83,7 +83,8 @@ export class RecheckService {
   private async refuseRebooked(tx: Tx, { returnId }: CaseStanding, { readJourneys }: RecheckDto): Promise<void> {
     if (readJourneys == null) return;
     const journeys = await this.journeys.takenBy(tx, returnId);
-    if (!journeys.every(({ journeyId, version }) => readJourneys.includes(`${journeyId}:${String(version)}`)))
+    const read = new Set(readJourneys);
+    if (read.size !== journeys.length || !journeys.every(({ journeyId, version }) => read.has(`${journeyId}:${String(version)}`)))
       throw new Problem('version-changed', 412, 'The journey changed since you read it.');
   }
 
