@@ -1256,17 +1256,33 @@ describe('everybody around an officer, in the console', () => {
     await page.reload();
     await page.getByRole('button', { name: 'Change the journey' }).click();
     await page.getByLabel('Flight or carrier').fill('YY 9');
+    // Contacts are confirmed only where another partner took over, and never by a tick from before a colleague's change.
+    const confirms = page.getByLabel(/^I have checked with the new partner/);
+    expect(await confirms.count()).toBe(0);
+    await page.route('**/departure', async (route) => {
+      const response = await route.fetch();
+      const obstacles = [{ guard: 'case', code: 'met-by-another' }];
+      await route.fulfill({ response, json: { ...((await response.json()) as object), obstacles } });
+    });
+    const confirmed: unknown[] = [];
+    await page.route(`**/api/journeys/${String(journeyId)}`, (route) => {
+      confirmed.push(route.request().postDataJSON().confirmsContacts);
+      return route.continue();
+    });
     // A colleague rebooks while she reads the ticket elsewhere: she is told before hers takes its place.
     await mesh.send('omar.officer', 'patch', `/api/journeys/${String(journeyId)}`, { legs: [{ ...legs[0], carrier: 'ZZ 7' }] }, 1);
     await show(page, '/alerts');
     await show(page, `/returns/${approved}`);
     await page.getByRole('button', { name: 'Change the journey' }).click();
-    await page.getByLabel('Flight or carrier').waitFor();
+    await confirms.check();
     await page.getByRole('button', { name: 'Change the journey' }).click();
     await page.getByText('Nothing was saved. What you typed is still here.').waitFor();
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Change the journey' }).click();
     await page.getByText(/YY 9/).waitFor();
+    expect(confirmed).toEqual([true, false]);
+    await page.unrouteAll({ behavior: 'wait' });
+    await page.reload();
 
     await show(page, `/returns/${approved}/letter`);
     await page

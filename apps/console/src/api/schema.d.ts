@@ -15842,6 +15842,8 @@ export interface components {
             legs?: components["schemas"]["LegDto"][];
             returns?: string[];
             reason?: string;
+            /** @description The contacts were checked and are right for everybody on it: ends `met-by-another`. */
+            confirmsContacts?: boolean;
         };
         JourneyDto: {
             legs: components["schemas"]["LegDto"][];
@@ -16764,7 +16766,7 @@ export interface components {
             outcome: "holds" | "fails";
             /** Format: uuid */
             personRef?: string;
-            /** @description Each journey as it was read, `journeyId:version`: 412 where the return has another by now. Never asked of `fails`. */
+            /** @description Each journey as it was read, `journeyId:version`: 412 unless the return has exactly these. Never asked of `fails`. */
             readJourneys?: string[];
         };
         RecipientDto: {

@@ -191,6 +191,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
                 caseRef={caseRef}
                 relatives={relativesOf(planned)}
                 destination={destinationOf(planned)}
+                isMetByAnother={found.obstacles.some(({ code }) => code === 'met-by-another')}
                 canChange={BEFORE_DEPARTURE.has(state) || state === 'withdrawn' || state === 'refused'}
               />
             ))}

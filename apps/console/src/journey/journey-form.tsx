@@ -1,4 +1,4 @@
-import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -100,6 +100,7 @@ interface Typed {
   readonly legs: readonly TypedLeg[];
   readonly over: number | undefined;
   readonly along?: readonly string[];
+  readonly confirmsContacts?: boolean;
 }
 
 interface Props {
@@ -110,23 +111,28 @@ interface Props {
   /** Who can be taken along on a new one. */
   readonly relatives?: readonly Relative[];
   readonly destination: Destination;
+  /** Only who is shown that another partner took over is asked to confirm the contacts. */
+  readonly isMetByAnother?: boolean;
   readonly onDone: () => void;
 }
 
 /** A journey as it stands on the ticket, with who receives the person at the end of each leg. */
-export function JourneyForm({ journey, returns, relatives = [], destination, onDone }: Props) {
+export function JourneyForm({ journey, returns, relatives = [], destination, isMetByAnother, onDone }: Props) {
   const { t } = useTranslation('journey');
   const countries = useCountries();
   // With the version that was typed over: whole legs are sent, and would undo what a colleague has changed since.
-  const [{ legs, over, along = [] }, keepTyped, forget] = useKept<Typed>(`journey ${journey?.journeyId ?? returns.join(' ')}`, {
-    legs: journey?.legs.map(typedOf) ?? [{ ...EMPTY_LEG, ...endAt(destination) }],
-    over: journey?.version,
-  });
-  const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over, along });
+  const [{ legs, over, along = [], confirmsContacts = false }, keepTyped, forget] = useKept<Typed>(
+    `journey ${journey?.journeyId ?? returns.join(' ')}`,
+    {
+      legs: journey?.legs.map(typedOf) ?? [{ ...EMPTY_LEG, ...endAt(destination) }],
+      over: journey?.version,
+    },
+  );
+  const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over, along, confirmsContacts });
   const zones = zonesWith(...legs.flatMap((leg) => [leg.departsZone, leg.arrivesZone]));
   const plan = api.useMutation('post', '/api/journeys');
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', {
-    // They are told, and the journey as it is now stands above: what they send next is meant in its place.
+    // They are told, and the journey as it is now stands above: what they send next is meant in its place, and is confirmed anew.
     onError: (refusal) => (problemOf(refusal)?.status === 412 ? keepTyped({ legs, over: undefined }) : undefined),
   });
   const error = plan.error ?? change.error;
@@ -147,7 +153,7 @@ export function JourneyForm({ journey, returns, relatives = [], destination, onD
     else {
       const { journeyId, version } = journey;
       const params = { path: { journeyId }, header: { 'If-Match': `"${over ?? version}"` } };
-      await change.mutateAsync({ params, body: { legs: legsOf(legs) } });
+      await change.mutateAsync({ params, body: { legs: legsOf(legs), ...(isMetByAnother === true && { confirmsContacts }) } });
     }
     forget();
     onDone();
@@ -186,6 +192,13 @@ export function JourneyForm({ journey, returns, relatives = [], destination, onD
             </SimpleGrid>
           </Fieldset>
         ))}
+        {isMetByAnother === true && (
+          <Checkbox
+            label={t('confirms-contacts')}
+            checked={confirmsContacts}
+            onChange={({ currentTarget }) => keepTyped({ legs, over, confirmsContacts: currentTarget.checked })}
+          />
+        )}
         {error !== null && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={plan.isPending || change.isPending}>

@@ -72,12 +72,14 @@ export function Planned({
   caseRef,
   relatives,
   destination,
+  isMetByAnother = false,
   canChange,
 }: {
   readonly journey: Journey;
   readonly caseRef: string;
   readonly relatives: readonly Relative[];
   readonly destination: Destination;
+  readonly isMetByAnother?: boolean;
   readonly canChange: boolean;
 }) {
   const { t } = useTranslation('journey');
@@ -129,7 +131,9 @@ export function Planned({
             ))}
         </Group>
       )}
-      {form === 'change' && whole !== undefined && <JourneyForm journey={whole} returns={[]} destination={destination} onDone={isDone} />}
+      {form === 'change' && whole !== undefined && (
+        <JourneyForm journey={whole} returns={[]} destination={destination} isMetByAnother={isMetByAnother} onDone={isDone} />
+      )}
       {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
       {form === 'take-along' && <TakeAlong journey={journey} relatives={notOnIt} onDone={isDone} />}
       {form === 'take-off' && <TakeOff journey={journey} others={others} onDone={isDone} />}

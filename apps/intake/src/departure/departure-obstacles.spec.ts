@@ -42,7 +42,6 @@ const RECORD: DepartureRecord = {
   })),
   resumedAt: null,
   journeyChangedAt: after(-2 * DAY),
-  bookedSince: after(-2 * DAY),
   contactsStatedAt: after(-2 * DAY),
   departsAt: NOW,
   arrivesAt: after(8 * HOUR),

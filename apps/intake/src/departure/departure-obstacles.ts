@@ -81,8 +81,6 @@ export interface DepartureRecord {
   readonly resumedAt: Date | null;
   /** When the journey was last planned or changed; null without one. */
   readonly journeyChangedAt: Date | null;
-  /** Since when this return is on these very legs, whoever else came or went. */
-  readonly bookedSince: Date | null;
   /** When it was last stated who meets them. */
   readonly contactsStatedAt: Date | null;
   /** When it is to leave. */
@@ -176,12 +174,12 @@ const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.che
 export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt: Date): LastLook[] {
   // A departure is recorded up to half a day before the journey leaves, which lengthens no 72 hours.
   const earliest = Math.max(departedAt.getTime(), record.departsAt?.getTime() ?? 0) - RECHECK_WINDOW_HOURS * HOUR_MS;
-  const isAfter = ({ checkedAt }: Recheck, since: Date | null): boolean => since === null || checkedAt > since;
+  const isOfThisJourney = ({ checkedAt }: Recheck): boolean => record.journeyChangedAt === null || checkedAt > record.journeyChangedAt;
   const isFresh = (look: Recheck): boolean =>
     look.checkedAt.getTime() >= earliest &&
-    isAfter(look, record.resumedAt) &&
-    (!OF_ONE_JOURNEY.includes(look.kind) || (isAfter(look, record.journeyChangedAt) && !look.plannedSince)) &&
-    (look.kind !== 'fitness' || !record.fitForOneJourney || isAfter(look, record.bookedSince));
+    (record.resumedAt === null || look.checkedAt > record.resumedAt) &&
+    (!OF_ONE_JOURNEY.includes(look.kind) || (isOfThisJourney(look) && !look.plannedSince)) &&
+    (look.kind !== 'fitness' || !record.fitForOneJourney || isOfThisJourney(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
   return requiredRechecks(ownWish, record.authorityConditions).flatMap((kind) =>

@@ -25,7 +25,6 @@ export interface StoredDepartureRecord {
   readonly authorityConditions: readonly string[];
   readonly unplannedStops: readonly UnplannedStop[];
   readonly fitForOneJourney: boolean;
-  readonly bookedSince: Date | null;
   readonly notifications: readonly Notification[];
   readonly calendar: OrganisationCalendar;
   readonly represented: boolean;
@@ -37,7 +36,6 @@ export async function departureRecord(
   tx: Tx,
   returnId: string,
   decision: { readonly revision: number; readonly attempt: number } | null,
-  journeyId: string | null,
 ): Promise<StoredDepartureRecord> {
   const of = [returnId, decision?.revision ?? 0, decision?.attempt ?? 0];
   const rechecks = await tx.query<Recheck[]>(
@@ -73,9 +71,9 @@ export async function departureRecord(
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
             ARRAY(SELECT unnest(c.authority_conditions) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing') AS "authorityConditions",
             ARRAY(SELECT to_json(s) FROM unplanned_stops($1) s) AS "unplannedStops", is_fit_for_one_journey($1) AS "fitForOneJourney",
-            booked_since($1, $4) AS "bookedSince", was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
+            was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
        FROM (SELECT max(d.decided_at) AS at FROM decision d WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3) signed`,
-    [...of, journeyId],
+    of,
   );
   if (rest === undefined) throw new Error('a query without a condition gave no row');
   return { ...rest, rechecks, notifications };

@@ -139,9 +139,11 @@ const family = async (kind = 'family') => {
   return partyId;
 };
 
+const namingAnother = (name: string) => [{ ...legs(travelDay)[0], contact: { name, organisation: 'ngo-hearth', phone: '+1 555 0101' } }];
+
 test.each([
-  ['another is named', { carrier: 'XX 7', contact: { name: 'Night desk', organisation: 'ngo-hearth', phone: '+1 555 0101' } }],
-  ['it is confirmed as it stands', {}],
+  ['another is named', () => ({ legs: namingAnother('Night desk') })],
+  ['they are confirmed', () => ({ confirmsContacts: true })],
 ])('nobody leaves on a journey that names who was to meet her before another partner took over, until %s', async (_, stated) => {
   const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
   await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
@@ -168,10 +170,23 @@ test.each([
     { returns: [file.caseRef] },
     { reason: 'Seats are confirmed.' },
     { legs: later },
+    { legs: later },
+    { confirmsContacts: false },
     { legs: later, returns: [file.caseRef, other.caseRef] },
   ])
     expect(await heldAfter(change)).toEqual([true, ['met-by-another']]);
-  expect(await heldAfter({ legs: [{ ...later[0], ...stated }] })).toEqual([false, []]);
+  // Legs that cannot be read may have named the same.
+  const { version: revision } = (await prospect()).journeys[0];
+  await intake.outside.query(`UPDATE journey SET sealed = sealed || 'x'::bytea WHERE journey_id = $1`, [journeyId]);
+  await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: namingAnother('Day desk') }, { revision });
+  expect(await held()).toEqual([true, ['met-by-another']]);
+  expect(await heldAfter(stated())).toEqual([false, []]);
+  // Nothing was stated later than it was recorded.
+  await intake.outside.query(
+    `UPDATE journey SET contacts_since = recorded_at, recorded_at = recorded_at - interval '2 hours' WHERE journey_id = $1`,
+    [journeyId],
+  );
+  expect(await held()).toEqual([true, ['met-by-another']]);
 });
 
 describe('a rebooked journey', () => {
@@ -186,14 +201,18 @@ describe('a rebooked journey', () => {
     return file;
   }
   async function rebook(file: CaseFile, toRegion?: string, end: object = { toRegion: 'NG-LA' }): Promise<void> {
-    const { journeyId, version: revision } = (await prospect(file)).journeys[0];
-    const flight = { ...legs(travelDay, '10:00', '14:00')[0], to: 'Airport', toRegion, carrier: `XX ${String(revision)}` };
+    const flight = { ...legs(travelDay, '10:00', '14:00')[0], to: 'Airport', toRegion };
     const bus = { ...legs(travelDay, '15:00')[0], from: 'Airport', fromCountry: 'NG', ...end };
     await aMinuteLater();
-    const changed = await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: [flight, bus] }, { revision });
-    expect(changed.status).toBe(200);
+    await write(file, 'patch', { legs: [flight, bus] });
+  }
+  async function write(file: CaseFile, method: 'patch' | 'delete', body: object): Promise<void> {
+    const { journeyId, version: revision } = (await prospect(file)).journeys[0];
+    expect((await intake.send(method, 'olga.officer', `/api/journeys/${String(journeyId)}`, body, { revision })).status).toBe(200);
     await aMinuteLater();
   }
+  const cancel = (file: CaseFile) => write(file, 'delete', {});
+  const leaveOnly = (file: CaseFile, { caseRef }: CaseFile) => write(file, 'patch', { returns: [caseRef] });
   /** By the service, and by the guard. */
   async function heldBy(file: CaseFile, code: string, ofGuard = code): Promise<boolean[]> {
     const told = await prospect(file);
@@ -268,6 +287,22 @@ describe('a rebooked journey', () => {
     expect(await heldTo('NG-ED')).toEqual([false, false]);
   });
 
+  test.each([
+    ['was cancelled', cancel, 'NG-FC', 'NG-ED'],
+    ['she was taken off', leaveOnly, 'NG-ED', 'NG-LA'],
+  ])('nor by a travel plan filed after such a booking, which %s', async (_, giveUp, via, toRegion) => {
+    const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+    await rebook(file, via, { toRegion });
+    await giveUp(file, other);
+    await addPaper(intake, file, 'EV-22');
+    await onFile(file, `excluded_places = '{NG-ED}'`);
+    await aMinuteLater();
+    await journey(file);
+    await rebook(file, via, { toRegion });
+    expect(await heldBy(file, 'stop-at-risk')).toEqual([true, true]);
+  });
+
   test('nor by a travel plan that does not count for her', async () => {
     const file = await inTheMorning();
     await rebook(file, 'NG-ED');
@@ -312,30 +347,23 @@ describe('a rebooked journey', () => {
     expect(await heldBy(file, 'fitness', 'G-11')).toEqual([false, false]);
   });
 
-  test('keeps her plan and her fitness while others come and go, and not when she does', async () => {
-    const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+  test('asks again for her plan and her fitness when her sister is taken off', async () => {
+    const [file] = (await givenTravellers(2)) as [CaseFile];
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
     await rebook(file);
     await addPaper(intake, file, 'EV-22');
     const revision = await addPaper(intake, file, 'EV-35');
     await onFile(file, `excluded_places = '{NG-ED}'`);
     const look = (kind: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' }, { revision });
-    await look('fitness');
-    const path = `/api/journeys/${String((await prospect(file)).journeys[0].journeyId)}`;
-    let version = 2;
-    const heldAfter = async (...lists: CaseFile[][]) => {
-      for (const aboard of lists) {
-        await aMinuteLater();
-        const returns = aboard.map(({ caseRef }) => caseRef);
-        expect((await intake.send('patch', 'olga.officer', path, { returns }, { revision: version++ })).status).toBe(200);
-      }
-      expect(await heldBy(file, 'papers-and-plan', 'G-11')).toEqual([true, true]);
+    const held = async () => {
       await aMinuteLater();
       await look('papers-and-plan');
       return [...(await heldBy(file, 'stop-at-risk')), ...(await heldBy(file, 'fitness', 'G-11'))];
     };
-    expect(await heldAfter([file], [file, other])).toEqual([false, false, false, false]);
-    expect(await heldAfter([other], [file, other], [file])).toEqual([true, true, true, true]);
+    await look('fitness');
+    expect(await held()).toEqual([false, false, false, false]);
+    await leaveOnly(file, file);
+    expect(await held()).toEqual([true, true, true, true]);
   });
 
   test('takes no yes of somebody who looked at the former one, and every no', async () => {
@@ -349,6 +377,9 @@ describe('a rebooked journey', () => {
     expect((await look('holds', 1)).body).toMatchObject({ status: 412, type: '/problems/version-changed' });
     expect((await look('holds')).status).toBe(412);
     expect((await look('holds', 2)).status).toBe(200);
+    expect((await look('holds', 1, 2)).status).toBe(412);
+    await cancel(file);
+    expect((await look('holds', 2)).status).toBe(412);
     expect((await look('fails', 1)).body.state).toBe('suspended');
   });
 });

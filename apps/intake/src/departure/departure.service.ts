@@ -237,7 +237,7 @@ export class DepartureService {
     const departsAt = journey === undefined ? null : new Date(journey.departsAt);
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
     return {
-      ...(await this.ownRecordOf(tx, standing, journey?.journeyId)),
+      ...(await this.ownRecordOf(tx, standing)),
       journeyChangedAt: journey?.recordedAt ?? null,
       contactsStatedAt: journey?.contactsStatedAt ?? null,
       departsAt,
@@ -264,8 +264,8 @@ export class DepartureService {
   }
 
   /** The part of it that is on record in the case itself: for this nobody else of the family is locked. */
-  ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding, journeyId: string | null = null): Promise<StoredDepartureRecord> {
-    return departureRecord(tx, returnId, approval && { revision: approval.decisionRevision, attempt: approval.attempt }, journeyId);
+  ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding): Promise<StoredDepartureRecord> {
+    return departureRecord(tx, returnId, approval === null ? null : { revision: approval.decisionRevision, attempt: approval.attempt });
   }
 }
 

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { whyNoRegionOf } from '@safeguard/contracts';
 import { journeyTooLong } from './journey-length.js';
 import { instantOf, isZone } from './local-time.js';
@@ -40,9 +39,8 @@ export type StoredLeg = Omit<ToldLeg, 'contact'> & { readonly contact?: ToldLeg[
 
 export const storedLeg = (leg: StoredLeg): ToldLeg => ({ ...leg, contact: leg.contact ?? { organisation: '', name: null, phone: null } });
 
-/** As it is sealed: without classes, and without what is undefined. */
-const plain = (value: object): unknown => JSON.parse(JSON.stringify(value));
-export const isSame = <T extends object>(one: T, other: T): boolean => isDeepStrictEqual(plain(one), plain(other));
+const isSame = (one: ToldLeg['contact'], other: ToldLeg['contact']): boolean =>
+  one.name === other.name && one.organisation === other.organisation && one.phone === other.phone;
 
 /** Whether somebody receives them in the country of destination whom the former legs did not name. */
 export const namesAnotherReceiver = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>

@@ -16,13 +16,13 @@ import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
-import { isSame, itineraryHours, itineraryProblems, namesAnotherReceiver } from './itinerary.js';
+import { itineraryHours, itineraryProblems, namesAnotherReceiver } from './itinerary.js';
 import type { ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { findJourney, insertJourneyVersion, travelFactsOf } from './journey.queries.js';
-import type { NewJourneyVersion, StoredJourney } from './journey.queries.js';
+import type { StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf, stopsOf } from './route.js';
 import type { Route } from './route.js';
 import { JourneyNoticeService } from './journey-notice.service.js';
@@ -40,8 +40,7 @@ interface Planned {
   readonly noShow?: string | undefined;
   /** Somebody is taken off, and nothing else changes. */
   readonly onlyTakesOff?: boolean;
-  /** Legs were sent, and no list of passengers. */
-  readonly onlyLegs?: boolean;
+  readonly confirmsContacts?: boolean | undefined;
 }
 
 const KEY_BYTES = 32;
@@ -73,10 +72,9 @@ export class JourneyPlanningService {
   /** `version-changed` 412, `outside-window` and `way-not-reviewed` 409 (revise first), `unfit-to-travel` 409, impossible legs 422. */
   change(caller: Caller, journeyId: string, version: number, dto: JourneyChangeDto): Promise<JourneyHours> {
     return this.rewrite(caller, journeyId, version, dto.returns, async (before) => {
-      const { legs = await this.journeys.legsOf(before), returns = before.returns, reason } = dto;
+      const { legs = await this.journeys.legsOf(before), returns = before.returns, reason, confirmsContacts } = dto;
       const areFewer = returns.length < before.returns.length && returns.every((caseRef) => before.returns.includes(caseRef));
-      const onlyLegs = dto.legs !== undefined && dto.returns === undefined;
-      return { kind: 'change-journey', before, legs, returns, reason, onlyLegs, onlyTakesOff: areFewer && dto.legs === undefined };
+      return { kind: 'change-journey', before, legs, returns, reason, confirmsContacts, onlyTakesOff: areFewer && dto.legs === undefined };
     });
   }
 
@@ -145,7 +143,7 @@ export class JourneyPlanningService {
       recordedBy: caller.userId,
       recordedAt: now,
       unchangedSince: goesOn ? (before?.recordedAt ?? null) : null,
-      ...this.kept(planned, vaults),
+      contactsSince: this.contactsSince(planned, vaults),
       sealed: this.vault.sealRow(key, place, legs),
       returns: served.map(({ returnId }) => {
         const sealedKey = vaults.get(returnId)?.seal(place, { key: key.toString('base64') });
@@ -176,20 +174,12 @@ export class JourneyPlanningService {
     return hoursOf({ ...row, returns });
   }
 
-  /**
-   * Contacts are sent along with every other hour, looked at or not. They are stated by naming another, or by saving the legs as they
-   * stand: the same people may be right after another partner took over.
-   */
-  private kept(
-    { before, legs, onlyLegs }: Planned,
-    vaults: ReadonlyMap<string, CaseVault>,
-  ): Pick<NewJourneyVersion, 'sameLegs' | 'contactsSince'> {
-    const vault = before?.key && vaults.get(before.key.returnId);
+  /** Contacts are sent along with every change, looked at or not. They are stated now (null) by naming another, or by confirming them. */
+  private contactsSince({ before, legs, confirmsContacts }: Planned, vaults: ReadonlyMap<string, CaseVault>): Date | null {
+    if (before === undefined || confirmsContacts === true) return null;
+    const vault = before.key && vaults.get(before.key.returnId);
     const former = vault && unlessLost(() => this.journeys.legsIn(vault, before));
-    if (former == null || before === undefined) return { sameLegs: false, contactsSince: null };
-    const sameLegs = isSame(legs, former);
-    const areStated = sameLegs ? onlyLegs === true : namesAnotherReceiver(legs, former);
-    return { sameLegs, contactsSince: areStated ? null : before.contactsStatedAt };
+    return former != null && namesAnotherReceiver(legs, former) ? null : before.contactsStatedAt;
   }
 
   private async rederive(tx: Tx, standings: readonly CaseStanding[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {

@@ -6,6 +6,7 @@ import {
   ArrayMinSize,
   ArrayUnique,
   IsArray,
+  IsBoolean,
   IsDefined,
   IsOptional,
   IsString,
@@ -128,6 +129,11 @@ export class JourneyChangeDto extends PartialType(JourneyDto) {
   @IsString()
   @Length(1, 400)
   reason?: string;
+
+  @ApiPropertyOptional({ description: 'The contacts were checked and are right for everybody on it: ends `met-by-another`.' })
+  @IsOptional()
+  @IsBoolean()
+  confirmsContacts?: boolean;
 }
 
 export class JourneyCancellationDto extends PickType(JourneyChangeDto, ['reason'] as const) {

@@ -27,7 +27,7 @@ const journey = (served = ''): string => `
   SELECT j.journey_id AS "journeyId", j.version, j.organisation, j.sealed,
          (SELECT json_build_object('returnId', r.return_id, 'sealed', encode(r.sealed_key, 'base64')) FROM journey_return r
            WHERE r.journey_id = j.journey_id AND r.version = j.version ${served} LIMIT 1) AS key, j.departs_at AS "departsAt", j.arrives_at AS "arrivesAt", j.cancelled,
-         coalesce(j.contacts_since, j.unchanged_since, j.recorded_at) AS "contactsStatedAt",
+         least(j.contacts_since, j.unchanged_since, j.recorded_at) AS "contactsStatedAt",
          coalesce(j.unchanged_since, j.recorded_at) AS "recordedAt", CASE WHEN j.countries IS NOT NULL THEN
            json_build_object('countries', j.countries, 'region', j.region, 'firstDay', j.first_day, 'lastDay', j.last_day) END AS route,
          ARRAY(SELECT p.case_ref FROM journey_return r JOIN planned_return p ON p.return_id = r.return_id
@@ -91,7 +91,6 @@ export interface NewJourneyVersion {
   readonly recordedBy: string;
   readonly recordedAt: Date;
   readonly unchangedSince: Date | null;
-  readonly sameLegs: boolean;
   readonly contactsSince: Date | null;
   readonly returns: readonly { readonly returnId: string; readonly sealedKey: Buffer }[];
 }
@@ -99,8 +98,8 @@ export interface NewJourneyVersion {
 /** A change is a further version; two at once collide on `journey_once`. */
 export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): Promise<void> {
   await tx.query(
-    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since, stops, same_legs, contacts_since)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)`,
+    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since, stops, contacts_since)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)`,
     [
       planned.journeyId,
       planned.version,
@@ -117,7 +116,6 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
       planned.route?.lastDay ?? null,
       planned.unchangedSince,
       planned.stops,
-      planned.sameLegs,
       planned.contactsSince,
     ],
   );

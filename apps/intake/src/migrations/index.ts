@@ -285,7 +285,7 @@ import { StopsAtRisk1781600200000 } from './1781600200000-stops-at-risk.js';
 import { FitForOneJourney1781600210000 } from './1781600210000-fit-for-one-journey.js';
 import { IssuerGoesWithTheFile1781600300000 } from './1781600300000-issuer-goes-with-the-file.js';
 import { EndsAtRisk1781700400000 } from './1781700400000-ends-at-risk.js';
-import { WhatAChangeKeeps1781700410000 } from './1781700410000-what-a-change-keeps.js';
+import { ContactsSince1781700410000 } from './1781700410000-contacts-since.js';
 
 /** Intake's schema, oldest first. */
 
@@ -574,7 +574,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FitForOneJourney1781600210000,
   IssuerGoesWithTheFile1781600300000,
   EndsAtRisk1781700400000,
-  WhatAChangeKeeps1781700410000,
+  ContactsSince1781700410000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

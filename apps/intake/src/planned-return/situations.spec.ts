@@ -259,7 +259,6 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       rechecks: [],
       resumedAt: null,
       journeyChangedAt: null,
-      bookedSince: null,
       contactsStatedAt: null,
       departsAt: null,
       notifications: [],
