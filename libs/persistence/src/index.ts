@@ -14,6 +14,7 @@ export * from './migrations.js';
 export * from './named-lock.js';
 export * from './persistence.module.js';
 export * from './row-level-security.js';
+export * from './system-or-not.migration.js';
 export { versionAfterRestore, WHICH_COPY } from './same-database.js';
 export * from './transactions.js';
 export { AS_SERVICES_CONNECT, queryWholeTables } from './preparing-client.js';

@@ -208,3 +208,7 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
       expect(await service.rows(`SELECT FROM ${table} WHERE case_ref = $1`, [caseRef])).toEqual([]);
   });
 });
+
+test('a connection that never said for whom it acts erases nothing', async () => {
+  await expect(service.rows(`SELECT reduce_reviews('{}', 'nothing', '{}', now())`)).rejects.toThrow('only the service itself');
+});

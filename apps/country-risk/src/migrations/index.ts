@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
-import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration, SystemOrNot1781700600000 } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CountryRisk1764000000001 } from './1764000000001-country-risk.js';
 import { WhoseCases1764900001000 } from './1764900001000-whose-cases.js';
@@ -63,4 +63,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ownVoiceMigration('country-risk'),
   LoweringsAgreedAnew1781600100100,
   OutdatedLowerings1781700100000,
+  SystemOrNot1781700600000,
 ];

@@ -191,3 +191,7 @@ describe('what leads to the place of a rare case', () => {
     expect(await seenBy('mona.monitor', caseRef)).toMatchObject([{ state: 'open' }]);
   });
 });
+
+test('a connection that never said for whom it acts erases nothing', async () => {
+  await expect(harness.rows(`SELECT reduce_alerts('{}', 'nothing')`)).rejects.toThrow('only the service itself');
+});

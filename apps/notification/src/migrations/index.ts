@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
-import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration, SystemOrNot1781700600000 } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Alerts1764000000001 } from './1764000000001-alerts.js';
 import { CalendarVersion1765300000001 } from './1765300000001-calendar-version.js';
@@ -77,4 +77,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OpenByIndex1781000700000,
   NoPlaceInAlerts1781500210000,
   SealedAddresses1781700300000,
+  SystemOrNot1781700600000,
 ];

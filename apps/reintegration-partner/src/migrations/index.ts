@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
-import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration, SystemOrNot1781700600000 } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { PartnerDirectory1764000000001 } from './1764000000001-partner-directory.js';
 import { SupportRequests1764000000002 } from './1764000000002-support-requests.js';
@@ -155,4 +155,5 @@ export const MIGRATIONS: MigrationClass[] = [
   StillMissed1781500300000,
   OnceVetted1781600100000,
   RefusalNamed1781600400000,
+  SystemOrNot1781700600000,
 ];

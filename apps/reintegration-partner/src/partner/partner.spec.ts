@@ -591,6 +591,31 @@ test('bad ids and cursors get 4xx', async () => {
   expect((await service.call(OPERATOR, 'get', '/api/partners?cursor=WyJhIiwiYiJd')).status).toBe(400);
 });
 
+test('a coordinator who sees every partner as a liaison changes no other, and offers nothing at its place', async () => {
+  const both = { sub: 'lara.liaison', organisation: 'ngo-lighthouse', roles: ['partner-coordinator', 'partner-liaison'] };
+  const [{ partnerId, serviceIds }, own] = [await service.partner('ngo-harbour'), await service.partner('ngo-lighthouse')];
+  const [path, offered] = [`/api/partners/${partnerId}`, `services/${serviceIds['SV-01']!}`];
+  const [{ placeId }] = (await service.call(both, 'get', path)).body.places;
+  for (const [method, act, body] of [
+    ['post', 'conflict-declaration', { conflicts: [] }],
+    ['post', 'counted', {}],
+    ['post', 'services', { code: 'SV-03', places: 1 }],
+    ['patch', offered, { places: 0 }],
+    ['post', `${offered}/free-places`, { free: 0 }],
+  ] as const)
+    expect([act, (await service.call(both, method, `${path}/${act}`, body, { 'if-match': '1' })).status]).toEqual([act, 404]);
+  const added = await service.call(both, 'post', `/api/partners/${own.partnerId}/services`, { code: 'SV-03', places: 1, placeId });
+  expect(added.body.errors).toMatchObject([{ pointer: '#/placeId', rule: 'place' }]);
+});
+
+test('a service is not changed by who has not read its last change', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: ['SV-03'] });
+  const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}`;
+  const change = async (mixed: boolean) => (await service.call(COORDINATOR, 'patch', path, { mixed }, { 'if-match': '1' })).status;
+  expect([await change(true), await change(false)]).toEqual([200, 412]);
+  expect(await service.rows('SELECT mixed FROM partner_service')).toEqual([{ mixed: true }]);
+});
+
 describe('row-level security, whatever the code asks', () => {
   const as = async <T extends object>(context: { organisation: string; roles: string }, sql: string): Promise<T[]> => {
     const client = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
@@ -607,6 +632,14 @@ describe('row-level security, whatever the code asks', () => {
   };
   const ASKED = { organisation: 'ngo-harbour', roles: 'partner-coordinator' };
   const NOT_ASKED = { organisation: 'ngo-lighthouse', roles: 'partner-coordinator' };
+
+  test('only the service itself erases a case', async () => {
+    const erase = `SELECT reduce_support(ARRAY[gen_random_uuid()], 'nothing')`;
+    for (const who of [ASKED, { organisation: 'operations', roles: 'operator' }, { organisation: '', roles: '' }])
+      await expect(as(who, erase)).rejects.toThrow('only the service itself');
+    // Where no context was ever set the setting is null, not empty.
+    await expect(service.db.query(erase)).rejects.toThrow('only the service itself');
+  });
 
   test('a partner sees only requests offered to it, and never the case, its confirmations by others, or what they hold', async () => {
     await service.partner('ngo-harbour', { services: EIGHT });
