@@ -56,9 +56,14 @@ const foreign = (): Record<string, unknown> => ({
   services: [{ id: newId(), name: 'Counselling', status: 'active', attributes: [] }],
 });
 
+const house = (name?: string) => ({ id: newId(), name, addresses: [{ state_province: 'CU', country: 'MD' }] });
+const term = (code: string, value: string) => ({ value, taxonomy_term: { taxonomy: HSDS.scheme, code } });
+const beds = (more: object = {}) => ({ id: newId(), attributes: [term('SV-03', '4')], ...more });
+
 test('an export goes back in: into the same directory it changes nothing, into an empty one it makes the same, unvetted', async () => {
   await service.partner('ngo-harbour', { place: { regions: ['MD-CU', 'MD-BA'] }, partner: { contactEmail: 'a@example.org' } });
   await service.partner('ngo-lighthouse', { services: ['SV-03'], places: 4 });
+  await service.rows(`UPDATE partner_service SET mixed = true WHERE code = 'SV-03'`);
   const first = await exported();
   const same = await send(first);
   expect([same.status, same.body]).toMatchObject([201, { created: 0, changed: 0, unchanged: 2, refused: 0, leftOut: [] }]);
@@ -70,6 +75,10 @@ test('an export goes back in: into the same directory it changes nothing, into a
   expect(await service.rows('SELECT FROM partner')).toEqual([]);
   expect((await apply(anew.body.importId)).body).toMatchObject({ created: 2 });
   expect(await exported()).toEqual(first);
+  expect(await service.rows('SELECT code FROM partner_service WHERE mixed')).toEqual([{ code: 'SV-03' }]);
+  const page = async (query = '') => (await service.call(OPERATOR, 'get', `/api/partners/export?limit=1${query}`)).body;
+  const { contents, nextCursor } = await page();
+  expect([...contents, ...(await page(`&cursor=${String(nextCursor)}`)).contents]).toEqual(first.contents);
   expect(await service.rows('SELECT DISTINCT status FROM partner')).toEqual([{ status: 'invited' }]);
   await service.requested(facts());
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
@@ -254,7 +263,6 @@ test('an organisation that breaks a rule is refused whole, with place and rule; 
 });
 
 test('what clashes within a file is refused in the preview, and keeps no other organisation out', async () => {
-  const house = (name?: string) => ({ id: newId(), name, addresses: [{ state_province: 'CU', country: 'MD' }] });
   const known = { organization_identifiers: [{ identifier_scheme: HSDS.scheme, identifier: 'ngo-twice' }] };
   const preview = await send([
     { ...foreign(), locations: [house(), house()] },
@@ -266,6 +274,48 @@ test('what clashes within a file is refused in the preview, and keeps no other o
     { pointer: '#/0', rule: 'place-exists' },
     { pointer: '#/2', rule: 'organisation-taken' },
   ]);
+});
+
+test('no file takes the place or service of another partner, or makes another one of it', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: ['SV-03'] });
+  const [place] = await service.rows<{ id: string }>('SELECT partner_place_id AS id FROM partner_place');
+  const [before, id, theirs] = [await exported(), serviceIds['SV-03'], { ...house('House'), ...place }];
+  for (const [rule, organization] of [
+    ['taken', { id: newId(), locations: [theirs] }],
+    ['taken', { id: newId(), locations: [house()], services: [beds({ id })] }],
+    ['taken', { id: partnerId, locations: [house()], services: [beds({ id })] }],
+    ['taken', { id: partnerId, locations: [theirs], services: [{ id, attributes: [term('SV-01', '4')] }] }],
+    ['place-exists', { id: partnerId, locations: [house('House')] }],
+  ] as const) {
+    const { body } = await send({ name: 'Another', ...organization });
+    expect(body.problems).toMatchObject([{ rule }]);
+    await apply(body.importId);
+  }
+  expect(await exported()).toEqual(before);
+});
+
+test.each([
+  ['service', [beds({ attributes: [term('SV-03', '4'), term('SV-04', '4')] })]],
+  [HSDS.gender, [beds({ attributes: [term('SV-03', '4'), term(HSDS.gender, 'men')] })]],
+  ['unique', [beds(), beds()]],
+  ['list', beds()],
+])('services that can be read in two ways refuse their organisation: %s', (rule, services) => {
+  expect(readOrganizations({ ...foreign(), services })).toMatchObject({ partners: [], refused: [{ rule }] });
+});
+
+describe('where a service is given is not guessed', () => {
+  const [office, shelter, secret] = [house('Office'), house('Shelter'), { id: newId(), name: 'Without an address' }];
+  test.each([
+    ['at the only location', [office], [], [office], []],
+    ['at one of two, of which one is left out', [office, secret], [], [], ['region', 'location']],
+    ['at one that the file does not hold', [office], [{ location_id: secret.id }], [], ['location']],
+    ['at one that is named by its id', [office, shelter], [{ location_id: shelter.id.toUpperCase() }], [shelter], []],
+    ['at two, with one number for both', [office, shelter], [{ location: shelter }, { location: office }], [], ['location']],
+  ])('%s', (_, locations, links, places, rules) => {
+    const { partners, leftOut } = readOrganizations({ ...foreign(), locations, services: [beds({ service_at_locations: links })] });
+    expect(partners[0]?.partner.services.map(({ placeId }) => placeId)).toEqual(places.map(({ id }) => id));
+    expect(leftOut.map(({ rule }) => rule)).toEqual(rules);
+  });
 });
 
 test('the long name of a place is not cut within a character', async () => {

@@ -79,7 +79,7 @@ function readOrganization(organization: Fields, leftOut: DocumentProblem[]): Exc
     places,
     services: onceEach(
       organization,
-      services.flatMap((service) => readService(service, places, leftOut)),
+      services.flatMap((service) => readService(service, locations, places, leftOut)),
     ),
   };
 }
@@ -139,7 +139,20 @@ function areasOf(location: Fields): string[] {
   });
 }
 
-function readService(service: Fields, places: readonly ExchangedPlace[], leftOut: DocumentProblem[]): ExchangedService[] {
+/** Never guessed: beds at the wrong place would be judged by the premises of another house, far from a place of risk. */
+function placeOf(service: Fields, locations: readonly Fields[], places: readonly ExchangedPlace[]): ExchangedPlace | undefined {
+  const links = service.list('service_at_locations');
+  const at = new Set(links.map((link) => link.record('location')?.id() ?? link.text('location_id', 200).toLowerCase()));
+  if (at.size === 0 && locations.length === 1) return places[0];
+  return at.size === 1 ? places.find(({ placeId }) => at.has(placeId)) : undefined;
+}
+
+function readService(
+  service: Fields,
+  locations: readonly Fields[],
+  places: readonly ExchangedPlace[],
+  leftOut: DocumentProblem[],
+): ExchangedService[] {
   const terms = service.list('attributes').flatMap((attribute) => {
     const term = attribute.record('taxonomy_term');
     return term?.text('taxonomy', 200) === HSDS.scheme
@@ -162,10 +175,9 @@ function readService(service: Fields, places: readonly ExchangedPlace[], leftOut
     }
     return [...new Set(values.map(({ value }) => value))].sort();
   };
-  const at = service.list('service_at_locations').flatMap((each) => each.record('location')?.id() ?? []);
-  const place = places.find(({ placeId }) => at.includes(placeId)) ?? (at.length === 0 && places.length === 1 ? places[0] : undefined);
+  const place = placeOf(service, locations, places);
   if (place === undefined) {
-    leftOut.push({ pointer: service.pointer, rule: 'location', detail: 'is given at no place that is taken in' });
+    leftOut.push({ pointer: service.pointer, rule: 'location', detail: 'does not name exactly one place that is taken in' });
     return [];
   }
   return [
