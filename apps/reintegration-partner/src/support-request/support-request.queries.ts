@@ -128,7 +128,8 @@ export function requestsOfAuthority(
   return tx.query<AuthorityView[]>(
     `${OF_AUTHORITY} WHERE ($1::text IS NULL OR r.authority = $1) AND ($2::uuid IS NULL OR r.case_ref = $2)
        -- Not EXISTS: beside an OR, all open offers would be read before the first request.
-       AND (NOT $3 OR r.nobody_for <> '{}'
+       AND (NOT $3 OR (r.nobody_for <> '{}' AND (SELECT c.support_request_id = r.support_request_id
+           AND c.phase NOT IN ('refused', 'withdrawn') FROM support_case c WHERE c.case_ref = r.case_ref))
          OR (SELECT true FROM offer o WHERE o.support_request_id = r.support_request_id AND ${OPEN} LIMIT 1))
        AND (r.created_at, r.support_request_id) > ($4::timestamptz, $5::uuid)
      ORDER BY r.created_at, r.support_request_id LIMIT $6`,

@@ -1,4 +1,12 @@
-import { AttentionRaised, ReturnRevised, messageOf, SupportConfirmed, SupportLapsed, SupportRequested } from '@safeguard/contracts';
+import {
+  AttentionRaised,
+  ReturnRefused,
+  ReturnRevised,
+  messageOf,
+  SupportConfirmed,
+  SupportLapsed,
+  SupportRequested,
+} from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
@@ -295,18 +303,33 @@ test('the authority and the monitor read needs with their reasons; another autho
   expect(open.body.items).toHaveLength(1);
 });
 
+test('a request for which nobody was found is open until it is superseded or its case is closed', async () => {
+  const message = facts();
+  const open = async () => (await service.call('olga.officer', 'get', '/api/support-requests?open=true')).body.items as object[];
+  await service.requested(message);
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2 }));
+  expect(await open()).toMatchObject([{ revision: 2 }]);
+  expect((await service.call('mona.monitor', 'get', '/api/support-requests?open=true')).body.items).toEqual(await open());
+  const { caseRef, authority, recordedAt: at } = message;
+  await service.send(messageOf(ReturnRefused, { caseRef, authority, at, revision: 2, version: 9, destinationCountry: 'MD' }));
+  await service.settled();
+  expect(await open()).toEqual([]);
+});
+
 test('lists go on from a cursor without gap or repetition', async () => {
   await service.partner('ngo-harbour', { places: 100 });
   await Promise.all(Array.from({ length: 25 }, () => service.requested(facts())));
-  const seen: string[] = [];
-  for (let path = '/api/support-requests?open=true&limit=10'; ;) {
-    const { body } = await service.call(COORDINATOR, 'get', path);
-    seen.push(...(body.items as { supportRequestId: string }[]).map((item) => item.supportRequestId));
-    if (body.nextCursor === undefined) break;
-    path = `/api/support-requests?open=true&limit=10&cursor=${String(body.nextCursor)}`;
+  for (const user of [COORDINATOR, 'olga.officer'] as const) {
+    const seen: string[] = [];
+    for (let path = '/api/support-requests?open=true&limit=10'; ;) {
+      const { body } = await service.call(user, 'get', path);
+      seen.push(...(body.items as { supportRequestId: string }[]).map((item) => item.supportRequestId));
+      if (body.nextCursor === undefined) break;
+      path = `/api/support-requests?open=true&limit=10&cursor=${String(body.nextCursor)}`;
+    }
+    expect(seen).toHaveLength(25);
+    expect(new Set(seen).size).toBe(25);
   }
-  expect(seen).toHaveLength(25);
-  expect(new Set(seen).size).toBe(25);
 });
 
 test.each([
