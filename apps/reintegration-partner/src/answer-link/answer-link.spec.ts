@@ -1,9 +1,11 @@
+import { mock } from 'node:test';
 import {
   AttentionRaised,
   LetterDue,
   messageOf,
   MOST_ON_RECORD,
   ReturnDeparted,
+  ReturnHourChanged,
   ReturnRevised,
   ReturnReopened,
   SupportConfirmed,
@@ -18,6 +20,7 @@ import { PromisesSeen1767000012000 } from '../migrations/1767000012000-promises-
 import { TEXTS } from './all-texts.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
 import { CapacityService } from '../capacity/capacity.service.js';
+import { AnswerService } from '../confirmation/answer.service.js';
 import { LetterService } from './letter.service.js';
 
 let service: PartnerHarness;
@@ -137,6 +140,7 @@ test('a plain yes is one press; used, forged and changed links do nothing and sa
     expect((await look(other)).status).toBe(404);
     const refused = await answer(other, { act: 'confirm' });
     expect({ status: refused.status, said: refused.text.includes('Nothing was changed') }).toEqual({ status: 404, said: true });
+    expect((await answer(other, { act: 'arrived', condition: 'concern' })).text).toMatch(/not passed on.*telephone/);
   }
   expect((await request(service.app.getHttpServer()).post(link).send({ act: 'confirm' })).status).toBe(415); // not the page's form
   const [first, second] = await Promise.all([answer(link, { act: 'confirm' }), answer(link, { act: 'confirm' })]);
@@ -585,6 +589,10 @@ test('whoever meets them reads hour and company behind the link, and is written 
   const { caseRef, authority } = message;
   expect((await look(link)).text).toMatch(/Expected arrival.*14:00 \(UTC\).*People who travel along<\/dt>\s*<dd><bdi>1</s);
   expect((await letters(caseRef)).at(-1)!.text).not.toContain('14:00');
+  const hour = { arrivesAt: '2027-03-23T14:00:00.000Z', timeZone: 'Europe/Chisinau', first: true, at: message.recordedAt };
+  await service.send(messageOf(ReturnHourChanged, { caseRef, authority, ...hour }));
+  await service.settled();
+  expect((await look(link)).text).toContain('16:00 (Europe/Chisinau)');
   const before = (await letters(caseRef)).length;
   const event = { caseRef, revision: 1, version: 8, authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
   await service.send(messageOf(ReturnReopened, event));
@@ -603,6 +611,15 @@ test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a 
   expect((await answer(link, { act: 'withdraw', reason: 'conflict-of-interest' })).status).toBe(200);
   expect(await service.rows('SELECT partner_id FROM arrival')).toEqual([{ partner_id: null }]);
   expect((await look(link)).status).toBe(410);
+});
+
+test('whoever has met her and withdraws reads that it still looks after her, and can raise the alarm', async () => {
+  const { message, link } = await promisedAbroad();
+  await service.call(COORDINATOR, 'post', `/api/returns/${message.caseRef}/arrival`, { condition: 'safe', at: service.clock.now() });
+  await answer(link, { act: 'withdraw', reason: 'funding' });
+  const { text: page } = await look(link);
+  for (const shown of [TEXTS.en.staying, 'value="concern"']) expect(page).toContain(shown);
+  expect(page).not.toMatch(/value="reaffirm"|value="not-met"/);
 });
 
 test('the link of a promise that was taken back does nothing to a later promise', async () => {
@@ -749,6 +766,17 @@ test('a count that leaves a promised night without its place asks about the prom
   const ofFirstDoubt = await stands(link);
   await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-08']!, { free: 0 }, { isOfToday: true });
   expect((await answer(link, ofFirstDoubt)).status).toBe(409);
+  // Nor is a doubt ended that comes while the answer is on its way in.
+  const answers = service.app.get(AnswerService);
+  const reaffirm = answers.reaffirm.bind(answers);
+  const afterLoss: typeof reaffirm = async (...word) => {
+    await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-23']!, { free: 0 }, { isOfToday: true });
+    return reaffirm(...word);
+  };
+  mock.method(answers, 'reaffirm', afterLoss, { times: 1 });
+  const overtaken = await answer(link, await stands(link));
+  expect([overtaken.status, overtaken.text]).toEqual([409, (await look(link)).text]);
+  expect(overtaken.text).toContain(TEXTS.en.inDoubt);
   expect((await letters(message.caseRef)).at(-1)?.text).toContain(TEXTS.en.inDoubt);
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'other' })).status).toBe(200);
   const sql = `SELECT free[24], held[24] FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;

@@ -10,6 +10,7 @@ import {
   ReturnApproved,
   ReturnClosed,
   ReturnDeparted,
+  ReturnHourChanged,
   ReturnRefused,
   ReturnRelated,
   ReturnReopened,
@@ -129,6 +130,25 @@ test('after a restore, and not after a mere start, a report has a version that n
   const restored = await versionAfterStart();
   await service.db.query('UPDATE database_copy SET counts_from = 0');
   expect(restored).toBeGreaterThan(1_000_000);
+});
+
+test('a liaison, also one whom it employs, says for no partner with an account that she arrived or is well', async () => {
+  const liaison = { sub: 'lara.liaison', organisation: 'ngo-harbour', roles: ['partner-liaison'] };
+  const [caseRef, told] = [await onTheWay(), { saidBy: 'Head of house', channel: 'phone' }];
+  service.clock.set(LANDS);
+  expect((await arrive(caseRef, { condition: 'safe', at: LANDS, told }, liaison)).status).toBe(404);
+  expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).status).toBe(201);
+  service.clock.advance({ days: 31 });
+  const { id } = (await followUps(caseRef))[0]!;
+  for (const body of [{ told }, { told, wish: 'stop' }]) expect((await report(id, body, liaison)).status).toBe(404);
+  expect((await report(id)).status).toBe(201);
+});
+
+test('of those on the way, only who waits for a word of the partner is open', async () => {
+  const [caseRef] = [await onTheWay(), await onTheWay()];
+  await service.send(messageOf(ReturnHourChanged, { caseRef, authority: 'authority-north', arrivesAt: LANDS, at: DEPARTED }));
+  await service.settled();
+  expect((await service.call(COORDINATOR, 'get', '/api/support-requests?arriving=true&open=true')).body.items).toMatchObject([{ caseRef }]);
 });
 
 const phaseOf = async (caseRef: string) =>

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { mock } from 'node:test';
 import {
   BarsChanged,
   PartnerKeptAway,
@@ -26,7 +27,7 @@ import {
   SupportStandingQuestion,
   SupportWithdrawn,
 } from '@safeguard/contracts';
-import { RabbitMqClient } from '@safeguard/messaging';
+import { OtherEyes, RabbitMqClient } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
@@ -75,6 +76,10 @@ const held = async (code: string): Promise<number> =>
       [code],
     )
   )[0]?.held ?? -1;
+
+/** Lets something happen while a call-back waits to hear whether it is made by a second person. */
+const duringCallBack = (happen: () => Promise<unknown>) =>
+  mock.method(service.app.get(OtherEyes), 'areTwo', () => happen().then(() => true), { times: 1 });
 
 test('a yes to everything: capacity is held, the others are released, intake is told', async () => {
   await service.partner('ngo-harbour');
@@ -882,6 +887,37 @@ describe('does this confirmation still stand', () => {
     expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: true, reasons: [] });
   });
 
+  test('no, once the return is refused', async () => {
+    const { message, id } = await confirmed();
+    await service.send(messageOf(ReturnRefused, event(message, 9)));
+    await service.settled();
+    expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: false, reasons: ['request-closed'] });
+  });
+
+  test('no, for days to which it was moved, until its partner has spoken', async () => {
+    const { message, id } = await confirmed();
+    const travelWindow = { earliest: '2027-04-26', latest: '2027-04-28' };
+    const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+    expect(await ask(message.caseRef, 2, [id])).toEqual({ stands: false, reasons: ['confirmation-ended', ...EIGHT] });
+    await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`);
+    expect((await ask(message.caseRef, 2, [id])).stands).toBe(true);
+  });
+
+  test('no, where it keeps too few places and nothing has ended it yet', async () => {
+    const { message, id } = await confirmed();
+    await service.rows('UPDATE support_request SET persons = 2, adults = 2');
+    expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: false, reasons: ['units', ...EIGHT] });
+  });
+
+  test('of somebody who has left: yes whatever the partner speaks now, no once it is suspended', async () => {
+    const { message, id } = await confirmed();
+    await service.rows(`UPDATE support_case SET phase = 'departed'`);
+    await service.rows(`UPDATE partner SET languages = '{ka}'`);
+    expect((await ask(message.caseRef, 1, [id])).stands).toBe(true);
+    await service.rows(`UPDATE partner SET status = 'suspended'`);
+    expect((await ask(message.caseRef, 1, [id])).stands).toBe(false);
+  });
+
   test.each([
     ['no, where it keeps a place for each adult', ['SV-21' as const], false],
     ['yes, where nothing of it is counted by adults', [], true],
@@ -1409,6 +1445,25 @@ describe('on behalf of a partner without an account (8.2)', () => {
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/not-awaiting-call-back');
   });
 
+  test('whoever is told the promise anew during their own call-back is no second person', async () => {
+    const { requestId, onBehalf } = await asked();
+    const { body } = await service.confirm(LIAISON, requestId, { onBehalf });
+    const path = `/api/support-requests/${requestId}/confirmations/${String(body.confirmationId)}`;
+    duringCallBack(() => service.call(SECOND, 'post', `${path}/reaffirmation`, { saidBy: 'Head of house', channel: 'phone' }));
+    expect((await service.call(SECOND, 'post', `${path}/call-back`, {})).body.type).toBe('/problems/second-person');
+    expect((await service.call(LIAISON, 'post', `${path}/call-back`, {})).status).toBe(200);
+  });
+
+  test('intake hears of no promise before its call-back, also where the days move within it', async () => {
+    const { message, requestId, onBehalf } = await asked();
+    await service.confirm(LIAISON, requestId, { onBehalf });
+    const travelWindow = { earliest: '2027-03-24', latest: '2027-03-26' };
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+    await service.settled();
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'awaiting-call-back' }]);
+    expect(service.left(SupportConfirmed, about(message.caseRef))).toEqual([]);
+  });
+
   test('a call-back is about what is needed now', async () => {
     const { message, requestId, onBehalf } = await asked();
     const { body } = await service.confirm(LIAISON, requestId, { onBehalf });
@@ -1598,8 +1653,11 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const own = { sub: 'lara.liaison', organisation: 'ngo-harbour', roles: ['partner-liaison'] };
     await service.partner('ngo-harbour');
     const { requestId } = await service.requested(facts());
-    await service.confirm(COORDINATOR, requestId);
+    const { body } = await service.confirm(COORDINATOR, requestId);
     const path = `/api/support-requests/${requestId}`;
+    const told = { saidBy: 'Head of house', channel: 'phone' };
+    expect((await service.call(own, 'post', `${path}/confirmations/${String(body.confirmationId)}/reaffirmation`, told)).status).toBe(404);
+    expect((await service.call(own, 'post', `${path}/arrival-hour/call-back`, {})).status).toBe(404);
     const answers = async (): Promise<number[]> => [
       (await service.call(own, 'get', path)).status,
       (await service.call(own, 'post', `${path}/reaffirmation`, {})).status,
@@ -2033,7 +2091,39 @@ describe('the hour of arrival (3.3)', () => {
       { said: { answer: 'accepted', arrivesAt: NIGHT, told: onBehalf } },
       { said: { arrivesAt: NIGHT } },
     ]);
+
+    // A call-back is for the hour, the liaison and the promise with which it began.
+    const tell = async (user: typeof LIAISON | typeof SECOND, arrivesAt: string, at: string) => {
+      await changed(message.caseRef, arrivesAt, `${TODAY}T${at}:00.000Z`);
+      await service.settled();
+      await service.call(user, 'post', `${path}/arrival-hour`, { arrivesAt, answer: 'accepted', onBehalf });
+    };
+    await tell(LIAISON, NOON, '11:00');
+    for (const user of [LIAISON, SECOND] as const) {
+      duringCallBack(() => tell(user, NIGHT, '12:00'));
+      expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/second-person');
+    }
+    const next = await service.partner('ngo-hamlet', { partner: { hasAccount: false } });
+    await service.call(LIAISON, 'post', `${path}/withdrawal`, { reason: 'capacity', onBehalf });
+    const { body } = await service.confirm(LIAISON, requestId, { onBehalf: { ...onBehalf, partnerId: next.partnerId } });
+    await service.call(SECOND, 'post', `${path}/confirmations/${String(body.confirmationId)}/call-back`, {});
+    expect((await service.call(LIAISON, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/not-awaiting-call-back');
+    expect(await stateOf(path, LIAISON)).toBe('asked');
   });
+});
+
+test('a partner declines only what it is asked, takes back only what it promised, and asks five questions before its yes', async () => {
+  await service.partner('ngo-harbour');
+  const { requestId } = await service.requested(facts());
+  const refusal = async (act: string, body: object): Promise<unknown> =>
+    (await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/${act}`, body)).body.type;
+  expect(await refusal('decline', { reason: 'capacity', services: ['SV-03'] })).toBe('/problems/not-offered');
+  expect(await refusal('withdrawal', { reason: 'capacity' })).toBe('/problems/nothing-confirmed');
+  const question = () => refusal('questions', { question: 'funding' });
+  for (let asked = 0; asked < 5; asked += 1) expect(await question()).toBeUndefined();
+  expect(await question()).toBe('/problems/too-many-open');
+  expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
+  expect(await question()).toBe('/problems/already-covered');
 });
 
 test('an officer, a caseworker and somebody unknown answer nothing', async () => {

@@ -50,3 +50,9 @@ test.each([
 test('somebody nobody reached cannot be reported safe', () => {
   expect(contradiction({ contact: 'not-reached', safety: 'safe', retrafficking: 'none' })).toMatch(/not-reached/);
 });
+
+test('somebody nobody reached has not wished the visits ended', () => {
+  const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' } as const;
+  expect(contradiction(silence)).toBeNull();
+  expect(contradiction({ ...silence, wish: 'stop' })).toMatch(/wish/);
+});

@@ -7,6 +7,7 @@ import type { SupportNeed } from '../need/support-need.js';
 import { bestSet, compareSets } from './best-set.js';
 import type { Choice } from './best-set.js';
 import type { Candidate, OfferedService } from './candidate.js';
+import { promiseObstacles } from './lasting-obstacles.js';
 import { matchPartners } from './match-partners.js';
 import { partnerObstacles } from './partner-obstacles.js';
 
@@ -271,4 +272,11 @@ test('8.4: a declaration of interests holds for a year', () => {
   expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2026-03-01' }), TODAY)).toEqual([]);
   expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2026-02-27' }), TODAY)).toEqual(['conflict-not-declared']);
   expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2027-03-02' }), TODAY)).toEqual(['conflict-not-declared']);
+});
+
+test('8.3: a promise to somebody of an exposed group counts only with both competences, until she has left', () => {
+  const exposed = need({ services: [{ code: 'SV-25', reasons: ['exposedGroup'] }] });
+  const against = (competences: string[], hasLeft = false) =>
+    promiseObstacles(candidate('a', { competences }), { need: exposed, hasLeft }, ['SV-01'], TODAY);
+  expect([against(['lgbti', 'minority']), against(['lgbti']), against([], true)]).toEqual([[], ['competence'], []]);
 });

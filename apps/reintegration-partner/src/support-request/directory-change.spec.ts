@@ -40,6 +40,22 @@ test('a suspended partner loses its cases a portion at a time, first those in wh
   expect(await offersThatAre('open')).toBe(0);
 });
 
+test('a partner that speaks their language no more loses every promise, also beyond the first portion', async () => {
+  await service.partner('ngo-harbour');
+  for (const each of [facts(), facts(), facts()]) await service.confirm(COORDINATOR, (await service.requested(each)).requestId);
+  await service.db.query(`UPDATE partner SET languages = '{ka}'`);
+  const [changes, ofTwo] = [service.app.get(DirectoryChangeService), new Portions()];
+  const take = ofTwo.take.bind(ofTwo);
+  ofTwo.take = (_, query) => take(2, query);
+  // As in due work, this one reads the directory first.
+  await changes.endIneligible(new Portions());
+  for (const left of [1, 0]) {
+    await changes.endOutgrown(ofTwo);
+    expect(await service.rows(`SELECT FROM confirmation WHERE state = 'standing'`)).toHaveLength(left);
+  }
+  expect(await changes.endOutgrown(ofTwo)).toBe(0);
+});
+
 test('a new partner is asked for everybody who waits for one, also when the first attempt fails', async () => {
   await requestMany();
   await service.due();

@@ -1,4 +1,5 @@
 import type { ServiceCode } from '@safeguard/contracts';
+import { confirmationRefusal } from '../confirmation/confirmation-obstacles.js';
 import type { Match } from '../matching/match-partners.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { coverageGaps } from './coverage.js';
@@ -136,4 +137,16 @@ test('a closed case keeps nothing and asks nobody', () => {
   const plan = planClosed(record({ confirmations: [confirmation()], offers: [offer('p2', 'silent'), offer('p1', 'confirmed')] }));
   expect(plan).toMatchObject({ kept: [], asked: [], ended: [{ confirmationId: 'c1' }], released: [{ partnerId: 'p2' }] });
   expect(partnersAsked(plan)).toBe(0);
+});
+
+test.each([
+  [undefined, {}],
+  ['request-closed', { closed: true }],
+  ['window-passed', { need: need({ window: null }) }],
+  ['window-passed', { need: need({ country: null }) }],
+  ['window-not-covered', { need: need({ window: { earliest: '2027-03-27', latest: '2027-03-29' } }) }],
+])('a yes takes an open case, a destination and every planned day (%#): refused as %s', (slug, change) => {
+  const yes = { ...confirmation(), conflictOfInterest: false };
+  const asked = { closed: false, need: need(), today: '2027-03-01', offered: yes.services, partnerObstacles: [], left: null };
+  expect(confirmationRefusal(yes, { ...asked, taken: new Set(), ...change })?.slug).toBe(slug);
 });
