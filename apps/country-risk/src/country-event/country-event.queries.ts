@@ -82,15 +82,14 @@ export async function endFlag(tx: Tx, eventId: string, reason: string, by: strin
 
 const AWAITS_SECOND = `ended_at IS NULL AND (waits OR ${isEndAsked('$1')})`;
 
-/** Countries in which an event, a note or a judgement of a region waits for a second analyst, to count or to end. */
+/** Countries in which an event or a note waits for a second analyst to count or to end, or a judgement of a region to end. */
 export async function countriesAwaitingSecond(tx: Tx, country: string | null, at: Date): Promise<string[]> {
   const rows = await tx.query<{ country: string }[]>(
     `SELECT country FROM (
        SELECT country FROM flag_entry WHERE ${AWAITS_SECOND}
        UNION SELECT country FROM region_note WHERE (waits OR ${isEndAsked('$1')}) AND ${NOT_RETRACTED}
-       UNION SELECT country FROM region_override
-         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL AND outdated_at IS NULL OR ${isEndAsked('$1')})) waiting
-     WHERE $2::text IS NULL OR country = $2 ORDER BY country`,
+       UNION SELECT country FROM region_override WHERE ended_at IS NULL AND ${isEndAsked('$1')}) waiting
+     WHERE $2::text IS NULL OR country = $2`,
     [at, country],
   );
   return rows.map((row) => row.country);

@@ -6,6 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged, timingOf } from '../country/profile.js';
+import { RegionOverrideService } from '../country/region-override.service.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
 import { pageOf } from '../indicator/page.dto.js';
 import { ReviewService } from '../review/review.service.js';
@@ -35,6 +36,7 @@ export class CountryEventService {
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileChangeService,
+    private readonly overrides: RegionOverrideService,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
     private readonly second: SecondAnalystService,
@@ -53,7 +55,8 @@ export class CountryEventService {
         const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
         return { ...entry, until };
       });
-      return { items, next, warningsEntered: entered, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
+      const awaiting = [...(await countriesAwaitingSecond(tx, country, at)), ...(await this.overrides.awaitingAgreement(tx, country))];
+      return { items, next, warningsEntered: entered, awaitingSecond: [...new Set(awaiting)].sort() };
     });
   }
 

@@ -23,6 +23,6 @@ import { SettlementRecordService } from './settlement-record.service.js';
     SecondAnalystService,
     SettlementRecordService,
   ],
-  exports: [IncidentService, ProfileService, ProfileChangeService, SecondAnalystService, SettlementRecordService],
+  exports: [IncidentService, ProfileService, ProfileChangeService, RegionOverrideService, SecondAnalystService, SettlementRecordService],
 })
 export class CountryModule {}

@@ -65,6 +65,15 @@ export async function openOverrides(tx: Tx, country: string, at: Date): Promise<
   );
 }
 
+/** @param country null: of all */
+export async function unconfirmedLowerings(tx: Tx, country: string | null, at: Date): Promise<StoredOverride[]> {
+  return tx.query(
+    `SELECT ${COLUMNS} FROM region_override
+     WHERE ($2::text IS NULL OR country = $2) AND effect = 'lower' AND confirmed_at IS NULL AND ended_at IS NULL`,
+    [at, country],
+  );
+}
+
 export async function overrideById(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride | undefined> {
   const rows = await tx.query<StoredOverride[]>(`SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND region_override_id = $3`, [
     at,

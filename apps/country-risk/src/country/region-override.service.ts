@@ -20,6 +20,7 @@ import {
   insertOverride,
   openOverrides,
   overrideById,
+  unconfirmedLowerings,
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
 import type { OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
@@ -45,15 +46,13 @@ export class RegionOverrideService {
 
   async list(code: string): Promise<OpenOverrideView[]> {
     const country = countryCode(code);
-    return this.transactions.run(SYSTEM, async (tx) => {
-      const at = this.clock.now();
-      const { destination } = (await this.rulebooks.inForce(tx)).content;
-      const profile = (await this.versions.current(tx, [country])).get(country) ?? UNKNOWN_DESTINATION;
-      return (await openOverrides(tx, country, at)).map(({ hasFallen, ...override }) => ({
-        ...override,
-        isIdle: override.effect === 'lower' && (hasFallen || !wouldLower(profile, override, destination, dayOf(at))),
-      }));
-    });
+    return this.transactions.run(SYSTEM, async (tx) => this.viewsOf(tx, await openOverrides(tx, country, this.clock.now())));
+  }
+
+  /** Countries with a lowering that would count if a second analyst agreed. */
+  async awaitingAgreement(tx: Tx, country: string | null): Promise<string[]> {
+    const lowerings = await this.viewsOf(tx, await unconfirmedLowerings(tx, country, this.clock.now()));
+    return lowerings.filter(({ isIdle }) => !isIdle).map((lowering) => lowering.country);
   }
 
   async enter(caller: Caller, code: string, entry: RegionOverrideDto): Promise<RegionOverrideView> {
@@ -80,7 +79,10 @@ export class RegionOverrideService {
     await this.second.require({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
       const override = await this.awaited(tx, country, overrideId);
-      const { isOneStep, hasNote } = await this.groundsOf(tx, override, dayOf(this.clock.now()));
+      const today = dayOf(this.clock.now());
+      if (override.until !== null && override.until < today)
+        throw new Problem('lowering-outdated', 409, 'Its last day is over: end it, and judge the region anew.');
+      const { isOneStep, hasNote } = await this.groundsOf(tx, override, today);
       if (override.hasFallen || !isOneStep || !hasNote)
         throw new Problem('lowering-outdated', 409, 'The figures or notes bear it no longer: end it, and judge the region anew.');
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
@@ -123,6 +125,16 @@ export class RegionOverrideService {
       await dropEndRequest(tx, overrideId);
       await this.record(tx, caller, 'region-override.keep', country, { overrideId });
       return { overrideId, stands: effect === 'raise' || (confirmedAt !== null && !hasFallen), until };
+    });
+  }
+
+  private async viewsOf(tx: Tx, overrides: readonly StoredOverride[]): Promise<(OpenOverrideView & { country: string })[]> {
+    const today = dayOf(this.clock.now());
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    const profiles = await this.versions.current(tx, [...new Set(overrides.map(({ country }) => country))]);
+    return overrides.map(({ hasFallen, ...override }) => {
+      const profile = profiles.get(override.country) ?? UNKNOWN_DESTINATION;
+      return { ...override, isIdle: override.effect === 'lower' && (hasFallen || !wouldLower(profile, override, destination, today)) };
     });
   }
 

@@ -734,6 +734,26 @@ describe('over HTTP', () => {
     expect((await reading(country, region)).dimensions['D1']).toBe('high');
   });
 
+  const retractNoteOn = async (region: string) => {
+    const [{ noteId }] = (await listed(`/api/countries/${region.slice(0, 2)}/region-overrides`)).items;
+    await postFor(region, `region-notes/${String(noteId)}/retraction`, { reason: 'It was meant for another region.' });
+  };
+
+  test.each<[string, string, (region: string) => unknown]>([
+    ['has run out', 'LR-MO', () => clock.set('2026-03-02T00:00:00Z')],
+    ['has lost its note', 'SL-W', retractNoteOn],
+    ['was warned against', 'ZM-09', (region) => postFor(region, 'region-notes', { ...invented, region, outcome: 'adverse' })],
+  ])('a lowering that %s waits for nobody, and nobody agrees to it', async (_, region, befall) => {
+    const confirm = await lowering(region);
+    const now = clock.now();
+    const waits = async () => (await listed('/api/country-events')).awaitingSecond.includes(region.slice(0, 2));
+    expect(await waits()).toBe(true);
+    await befall(region);
+    const found = [await idle(region), await waits(), (await confirm()).type];
+    clock.set(now);
+    expect(found).toEqual([[true], false, '/problems/lowering-outdated']);
+  });
+
   test('nor does a lowering count again after its figures went stale', async () => {
     const confirm = await lowering('SN-DK', '2024-02-10');
     expect(await confirm()).toMatchObject({ stands: true });
