@@ -9,6 +9,7 @@ import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
 import { ReplayService } from '../review/replay.service.js';
 import { StandingService } from '../review/standing.service.js';
+import { StoredReviewService } from '../review/stored-review.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
 let service: RunningService;
@@ -67,6 +68,7 @@ test('a generalised review says so, keeps its outcome, and is no difference to a
   expect(listed.body.items).toEqual([
     expect.objectContaining({ outcomeDigest: review!.outcomeDigest, overallLevel: review!.overallLevel }),
   ]);
+  expect(await service.app.get(StoredReviewService).onRecord(message.caseRef, 0)).toEqual({ reviews: [expect.anything()] });
   expect(await service.app.get(ReplayService).replayAll(() => undefined)).toMatchObject({ different: 0, generalised: 1 });
 });
 
@@ -88,6 +90,25 @@ test('calling a review generalised does not hide that it was changed', async () 
   await service.app.get(ReplayService).replayAll((reviewId) => different.push(reviewId));
   expect(different).toEqual([review!.reviewId]);
   await service.rows('DELETE FROM risk_review WHERE case_ref = $1', [message.caseRef]);
+});
+
+test('AL-23: a review that was changed is reported, whether it is read on the case or for the person herself', async () => {
+  const [alerts, stored] = [await service.alerts(), service.app.get(StoredReviewService)];
+  const [read, copied] = await service.submit([onRecord(), onRecord()]);
+  const caseRefs = [copied!.caseRef, read!.caseRef];
+  await service.rows(`UPDATE review_input SET input = replace(input, '"detained":"no"', '"detained":"yes"') WHERE case_ref = ANY ($1)`, [
+    caseRefs,
+  ]);
+  expect((await stored.onRecord(copied!.caseRef, 0)).newest?.isIdentical).toBe(false);
+  expect((await stored.readForCase(read!.caseRef, read!.reviewId))?.isIdentical).toBe(false);
+  await until(() => caseRefs.every((ref) => alerts.some(({ code, caseRef }) => code === 'AL-23' && caseRef === ref)));
+});
+
+test('the database reduces reviews for nobody but the service', async () => {
+  const reducing = service.app
+    .get(Transactions)
+    .run({ ...SYSTEM, roles: ['operator'] }, (tx) => tx.query(`SELECT reduce_reviews('{}', 'nothing', '{}', now())`));
+  await expect(reducing).rejects.toThrow('only the service itself');
 });
 
 test('facts that come after the erasure of their person are not kept, whether first or revised', async () => {

@@ -98,7 +98,7 @@ export class StoredReviewService {
       const reviews = await reviewsOfCase(tx, caseRef, null, MOST_ON_RECORD, skip);
       const stored = skip > 0 || reviews[0] === undefined ? undefined : await storedReview(tx, reviews[0].reviewId, null);
       if (stored === undefined || stored.generalisedAt !== null) return { reviews };
-      return { reviews, newest: await this.replays.replay(tx, stored) };
+      return { reviews, newest: await this.again(tx, stored) };
     });
   }
 
