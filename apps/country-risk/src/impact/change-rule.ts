@@ -1,5 +1,5 @@
 import type { SafeguardEffect } from '@safeguard/contracts';
-import type { RulebookContent, Weight } from '../rulebook/rulebook-content.js';
+import type { RulebookContent, SafeguardRule, Weight } from '../rulebook/rulebook-content.js';
 
 /** One rule said otherwise; what is left out stays as it is. */
 export interface RuleChange {
@@ -13,6 +13,12 @@ export interface RuleChange {
   readonly weight?: Weight;
 }
 
+/** A part that rules of this kind do not have. Passed over, it would seem to touch nobody. */
+export function strayPart(change: RuleChange): string | undefined {
+  const ofOthers: (keyof RuleChange)[] = change.code.startsWith('RF-') ? ['applies', 'met', 'effect'] : ['condition', 'weight'];
+  return ofOthers.find((part) => change[part] !== undefined);
+}
+
 /** A rulebook in which one rule of the core is another; undefined when the core has no such rule. */
 export function changeRule(content: RulebookContent, change: RuleChange): RulebookContent | undefined {
   const { code, applies, met, effect, condition, weight } = change;
@@ -21,12 +27,14 @@ export function changeRule(content: RulebookContent, change: RuleChange): Rulebo
   const ofSafeguard = {
     ...(applies === undefined ? {} : { applies }),
     ...(met === undefined ? {} : { met }),
-    ...(effect === undefined ? {} : { effect }),
   };
+  // A lift goes with its effect, as in an overlay.
+  const withEffect = (rule: SafeguardRule): SafeguardRule =>
+    effect === undefined || effect === rule.effect ? rule : { ...rule, effect, lift: 'none' };
   const ofFactor = { ...(condition === undefined ? {} : { condition }), ...(weight === undefined ? {} : { weight }) };
   return {
     ...content,
-    safeguards: content.safeguards.map((rule) => (isIt(rule) ? { ...rule, ...ofSafeguard } : rule)),
+    safeguards: content.safeguards.map((rule) => (isIt(rule) ? { ...withEffect(rule), ...ofSafeguard } : rule)),
     factors: content.factors.map((rule) => (isIt(rule) ? { ...rule, ...ofFactor } : rule)),
   };
 }

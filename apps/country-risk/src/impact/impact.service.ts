@@ -15,7 +15,7 @@ import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import type { RulebookContent } from '../rulebook/rulebook-content.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import { changeRule } from './change-rule.js';
+import { changeRule, strayPart } from './change-rule.js';
 import type { RuleChange } from './change-rule.js';
 import { compareOutcomes, isSame } from './compare-outcomes.js';
 import type { OutcomeDifference } from './compare-outcomes.js';
@@ -57,6 +57,8 @@ export class ImpactService {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core of the rulebook has no such rule.');
+    const stray = strayPart(change);
+    if (stray !== undefined) throw new FieldProblems([{ pointer: `#/${stray}`, rule: 'rulebook', detail: `is no part of ${change.code}` }]);
     const candidate = compiled(content);
     if (candidate.safeguards.some(({ code, met }) => code === change.code && mostAlternatives(met) > MOST_ALTERNATIVES)) {
       const detail = `names more than ${String(MOST_ALTERNATIVES)} combinations of services; svcAny says "one of these" as one`;

@@ -213,6 +213,27 @@ describe('impact', () => {
     expect(one.safeguards.flatMap(({ gained, lost, changed }) => [gained, lost, changed]).filter((count) => count % 5 !== 0)).toEqual([]);
   });
 
+  test('a grave factor that everybody has raises the level of all, a minor one of nobody', async () => {
+    const change = { code: 'RF-01', condition: "is(f.isChild, ['no'])" };
+    expect((await impact.ofChange(SYSTEM, change, null)).levels).toEqual({ 'standard → high': 60 });
+    expect((await impact.ofChange(SYSTEM, { ...change, weight: 'minor' }, null)).levels).toEqual({});
+  });
+
+  test.each([
+    ['SG-04', 'absolute-bar'],
+    ['SG-04', 'advisory'],
+    ['SG-10', 'absolute-bar'],
+  ] as const)('%s can be tried as %s, though its lift does not go with that', async (code, effect) => {
+    expect(await impact.ofChange(SYSTEM, { code, effect, applies: 'true' }, null)).toMatchObject({ safeguards: [{ code, gained: 60 }] });
+  });
+
+  test.each([
+    ['SG-22', 'condition'],
+    ['RF-01', 'applies'],
+  ])('%s has no part "%s": that is refused, not said to touch nobody', async (code, part) => {
+    await expect(impact.ofChange(SYSTEM, { code, [part]: 'true' }, null)).rejects.toMatchObject({ slug: 'invalid-fields' });
+  });
+
   test('the rulebook in force changes nothing', async () => {
     const found = await impact.of(shipped, { after: null, limit: 10 });
     expect(found).toMatchObject({ open: 60, affected: 0, safeguards: [] });
