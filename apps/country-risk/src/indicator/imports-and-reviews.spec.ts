@@ -66,6 +66,20 @@ describe('imports and the returns they touch', () => {
     expect(await service.rows('SELECT review_version AS v FROM reviewed_return ORDER BY country')).toEqual([{ v: 2 }, { v: 2 }]);
   });
 
+  test.each([
+    ['indicator', '"abolished"'],
+    ['value', '"Tier 4"'],
+  ])('a preview whose %s the rulebook in force does not know is not applied', async (field, stranger) => {
+    const row = `FJ,,tip-tier,3,invented,${field},2025,2025-12-31,none: invented,invented\n`;
+    const { importId } = (await service.sendFile('source=analyst-table', TABLE + row, 'text/csv')).body;
+    await service.rows('UPDATE indicator_import SET parsed = jsonb_set(parsed::jsonb, $2, $3) WHERE import_id = $1', [
+      importId,
+      ['values', '0', field],
+      stranger,
+    ]);
+    expect((await apply(String(importId))).body).toMatchObject({ type: '/problems/import-outdated' });
+  });
+
   const imported = async (edition: string, xml: string): Promise<unknown> => {
     const { body } = await service.sendFile(`source=gdacs&edition=${edition}&asOf=2026-11-20`, xml, 'text/xml');
     expect((await apply(String(body.importId))).status).toBe(200);

@@ -72,6 +72,7 @@ describe('a damaged workbook is refused and names sheet, row and column', () => 
     ],
     ['the About sheet is missing', (copy) => copy.delete('About'), 'About', /which release/],
     ['the release says nothing', (copy) => copy.set('About', [['about']]), 'About', /which release/],
+    ['the release is to come', (copy) => copy.set('About', [['31 March 2027 v 0.7.0'], ['2025']]), 'About', /in the future/],
     ['the release is of no month', (copy) => copy.set('About', [['31 Smarch 2025 v 0.7.0'], ['2025']]), 'About', /which release/],
     ['a component sheet is missing', (copy) => copy.delete('Hazard & Exposure'), 'Hazard & Exposure', /not there/],
     ['the header is misspelt', put(0, 'Access to health care', 'Acces to health care'), `${MAIN}!1`, /"Access to health care"/],
@@ -228,4 +229,8 @@ describe('a damaged workbook is refused and names sheet, row and column', () => 
     expect(problems[0]?.pointer).toContain(pointer);
     expect(problems.map((one) => one.detail).join('\n')).toMatch(detail);
   });
+});
+
+test.each(['asOf', 'edition'])('nobody makes the workbook newer by naming its %s', async (name) => {
+  expect(await refusalOf(readSheetsAs('inform-risk', sheets, { [name]: '2026-10-01' }))).toMatchObject([{ pointer: name, rule: 'given' }]);
 });

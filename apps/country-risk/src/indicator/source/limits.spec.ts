@@ -83,3 +83,14 @@ test.each([
     }
   }).toThrow(detail);
 });
+
+test('a year that is not over is no calm one, and one to come is refused', async () => {
+  const read = (year: string) =>
+    readAs('ucdp-country-years', Buffer.from(`country_id,year,type_of_violence,best_deaths\n372,2025,1,5000\n372,${year},1,1`), {
+      edition: 'x',
+    });
+  const { values } = await read('2026');
+  expect(new Set(values.map(({ referenceEnd }) => referenceEnd))).toEqual(new Set(['2025-12-31']));
+  expect(values).toContainEqual(expect.objectContaining({ country: 'GE', indicator: 'ucdp-deaths', value: 5000 }));
+  expect((await refusalOf(read('2027')))[0]).toMatchObject(saying('lies in the future'));
+});

@@ -48,9 +48,10 @@ export function readRelease(source: SourceDescription, sheets: OtherSheets, give
   const [, day, month, year, version] = match ?? [];
   const number = monthNumber(month ?? '');
   const releasedOn = dayFrom(`${year ?? ''}-${String(number).padStart(2, '0')}-${(day ?? '').padStart(2, '0')}`, 'day');
-  if (releasedOn === null || name === undefined || releasedOn > today) {
+  if (releasedOn === null || name === undefined) {
     throw refused(sheet, 'release', 'the sheet does not say which release this is (day, month, year and version)');
   }
+  if (releasedOn > today) throw refused(sheet, 'release', `the release of ${releasedOn} lies in the future`);
   return { edition: `${name} v${version ?? ''}`, releasedOn };
 }
 
