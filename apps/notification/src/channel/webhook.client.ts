@@ -44,8 +44,8 @@ export class WebhookClient implements OnApplicationShutdown {
     if (url.username !== '' || url.password !== '') return 'must not hold credentials';
     if (this.isNamed(url)) return url.protocol === 'https:' || url.protocol === 'http:' ? null : 'must be an https URL';
     if (url.protocol !== 'https:') return 'must be an https URL';
-    const host = url.hostname.replace(/^\[|\]$/g, '');
-    const isLocalName = isIP(host) === 0 && (!host.includes('.') || /\.(?:localhost|local|internal|home\.arpa)\.?$/.test(host));
+    const host = url.hostname.replace(/^\[|[\].]$/g, '');
+    const isLocalName = isIP(host) === 0 && (!host.includes('.') || /\.(?:localhost|local|internal|home\.arpa)$/.test(host));
     return isLocalName || (isIP(host) !== 0 && !isPublicAddress(host)) ? 'must be on the public Internet' : null;
   }
 

@@ -173,6 +173,15 @@ describe('the address of a webhook', () => {
     expect(receiver.received).toHaveLength(1);
   });
 
+  test('that would be refused by now is sent nothing', async () => {
+    const { receiver, path } = await receiving('mona.monitor');
+    await service.rows('UPDATE webhook SET url = $1, sealed_url = NULL', [receiver.url.replace('//', '//user:secret@')]);
+    await service.send(attention());
+    await service.due();
+    expect(receiver.received).toEqual([]);
+    expect((await service.call('mona.monitor', 'get', `${path}/deliveries`)).text).toContain('not-public');
+  });
+
   test('that an older version kept outlasts a start with a wrong key', async () => {
     const { receiver } = await receiving('mona.monitor');
     await service.rows('UPDATE webhook SET url = $1, sealed_url = NULL', [receiver.url]);
@@ -441,6 +450,10 @@ test.each([
   'https://167772161/hook',
   'https://0x0a.1/hook',
   'https://user:secret@example.org/hook',
+  'https://:secret@example.org/hook',
+  'https://localhost./hook',
+  'https://intake./hook',
+  'ftp://127.0.0.1/hook',
   'ftp://example.org/hook',
   'no address',
   'javascript:alert(1)',
