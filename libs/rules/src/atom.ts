@@ -123,6 +123,10 @@ export function flagAtom(helper: 'maybe' | 'notshown' | 'is' | 'not is', flag: s
   };
 }
 
+function neverCounted(): never {
+  throw new Error('only factors are counted, and they are made of facts and flags');
+}
+
 /** `unknown` ranks with the worst (domain reference 6): an unread level is at least everything. */
 export function levelAtom(level: string, scale: readonly string[], floor: string): Atom {
   const least = scale.indexOf(floor);
@@ -139,7 +143,7 @@ export function levelAtom(level: string, scale: readonly string[], floor: string
     helper: 'atLeast',
     values: [floor],
     test,
-    count: (reading) => (test(reading) ? YES : NO),
+    count: neverCounted,
   };
 }
 
@@ -164,7 +168,7 @@ export function evidenceAtom(kind: string, asker: Asker, sets: SetByFinding): At
     subject: kind,
     helper: 'ev',
     test,
-    count: (reading) => (test(reading) ? YES : NO),
+    count: neverCounted,
   };
 }
 
@@ -179,7 +183,7 @@ export function findingAtom(helper: 'against' | 'not against', kind: string, set
     subject: kind,
     helper,
     test,
-    count: (reading) => (test(reading) ? YES : NO),
+    count: neverCounted,
   };
 }
 
@@ -194,7 +198,7 @@ export function serviceAtom(helper: 'svc' | 'svcAny', group: readonly string[]):
     helper,
     group,
     test,
-    count: (reading) => (test(reading) ? YES : UNKNOWN),
+    count: neverCounted,
   };
 }
 
@@ -208,6 +212,6 @@ export function deferredAtom(name: string): Atom {
     subject: name,
     helper: 'deferred',
     test,
-    count: (reading) => (test(reading) ? YES : UNKNOWN),
+    count: neverCounted,
   };
 }

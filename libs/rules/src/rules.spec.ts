@@ -84,6 +84,12 @@ describe('a condition is refused, with file, line, rule and reason', () => {
     ['factor', "is(f.exposedGroup, ['not-disclosed'])", /'not-disclosed' is no value/],
     ['applies', 'maybe(f.debtOutstanding) ? true : false', /use no \?:/],
     ['applies', "f.debtOutstanding == 'yes'", /debtOutstanding|overload|=/],
+    ['met', "is(c.crisisEvent, ['unknown'])", /is yes or no/],
+    ['applies', 'may(c.crisisEvent)', /does not read a flag/],
+    ['factor', "atLeast(c.D2, 'high')", /three-valued/],
+    ['factor', "ev('EV-01')", /three-valued/],
+    ['factor', "svc('SV-18')", /three-valued/],
+    ['factor', 'r.requiredServicesConfirmed', /three-valued/],
     ['applies', 'circle', /defined by itself/],
     ['applies', 'nobody', /nobody/],
     ['applies', '1', /not a truth/],
@@ -172,6 +178,12 @@ describe('reading rules of domain reference 4.0', () => {
     expect(holds(level, reading())).toBe(true);
   });
 
+  test('a flag that nobody knows is never read as a no', () => {
+    const readings = ['no', 'unknown', 'yes'].map((crisisEvent) => reading({ flags: { crisisEvent } }));
+    expect(readings.map((at) => holds(compile("!is(c.crisisEvent, ['no'])", 'applies'), at))).toEqual([false, true, true]);
+    expect(readings.map((at) => count(compile("is(c.crisisEvent, ['yes'])", 'factor'), at))).toEqual([0, 1, 2]);
+  });
+
   test('a factor counts yes without evidence, and no only with it', () => {
     const factor = compile("is(f.honourViolenceRisk, ['yes']) || is(f.partnerViolenceRisk, ['yes'])", 'factor');
     const counted = (honourViolenceRisk: string, partnerViolenceRisk: string, state: EvidenceState): number =>
@@ -200,6 +212,8 @@ describe('standing readings of domain reference 5.1', () => {
   test('pending: what waits for an act turned out well', () => {
     expect(holds(applies, under('pending', { asylumStatus: 'pending' }))).toBe(false);
     expect(holds(applies, under('pending', { asylumStatus: 'protected' }))).toBe(true);
+    const factor = compile("is(f.asylumStatus, ['pending'])", 'factor');
+    expect((['optimistic', 'pending'] as const).map((mode) => count(factor, under(mode, { asylumStatus: 'pending' })))).toEqual([2, 0]);
     expect(holds(met, under('pending', { remedyStatus: 'claim-pending' }))).toBe(true);
   });
 
