@@ -37,6 +37,18 @@ test('a key that was made a moment ago is no forgery, and forged ones share its 
   expect(readings).toBe(1);
 });
 
+test('nor is one that was made while the keys were on their way', async () => {
+  clock.advance({ minutes: 1 });
+  const late = new Promise((resolve) => {
+    server.once('request', () => {
+      published = 'new';
+      clock.advance({ minutes: 1 });
+      resolve(look('new'));
+    });
+  });
+  expect([await look('forged'), await late, readings]).toEqual(['unknown', 'known', 2]);
+});
+
 test('a key that was withdrawn ends after five minutes', async () => {
   published = 'new';
   clock.advance({ minutes: 5 });

@@ -30,7 +30,7 @@ export function withOverlay(
   }
   const safeguards = core.safeguards.map((rule) => {
     const by = strengthened.get(rule.code);
-    return by === undefined ? rule : stricter(rule, by, (part) => places(`${state} ${rule.code}${part === '' ? '' : ` ${part}`}`));
+    return by === undefined ? rule : stricter(rule, by, (part) => places(`${state} ${rule.code} ${part}`));
   });
   const validDays = shorter(core.reading.evidence.validDays, overlay.validDays ?? {}, () => places(`${state} overlay`));
   return {

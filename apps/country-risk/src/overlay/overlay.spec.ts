@@ -179,6 +179,14 @@ describe('an overlay that weakens does not load, and says file, line and rule', 
     expect(refused()).toContain(message);
   });
 
+  test('no second entry takes the place of a first, and no source that of the core', () => {
+    const adds = (more: object) => () =>
+      compileRulebook({ ...rulebook.content, overlays: { AT: { title: 'Invented', bibliography: {}, ...more } } });
+    const by = { code: 'SG-04', reason: 'Invented.', sources: [] };
+    expect(adds({ strengthens: [{ ...by, lift: 'none' }, by] })).toThrow('strengthened twice');
+    expect(adds({ bibliography: { Rantsev: { title: 'Another' } } })).toThrow('Rantsev is in the bibliography of the core');
+  });
+
   test('a comment in the core does not swallow the "and" by which an overlay joins it', () => {
     const file = join(folder, 'core/p4-children.yaml');
     writeFileSync(file, readFileSync(file, 'utf8').replace("&& ev('EV-18')", '$& // for each child'));

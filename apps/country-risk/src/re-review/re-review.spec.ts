@@ -1,9 +1,11 @@
+import { messageOf, ReturnReopened } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import request from 'supertest';
 import { baselineEvidence, until } from '@safeguard/testing';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { holdProfiles } from '../country/settlement.queries.js';
 import { ReplayService } from '../review/replay.service.js';
+import { ReviewService } from '../review/review.service.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { SafeguardRule } from '../rulebook/rulebook-content.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
@@ -120,6 +122,38 @@ test('a registration that is heard of a day late is judged by what is known of i
     onRecord({ recordedAt: '2026-11-19T08:00:00.000Z', destinationCountry: 'RS', destinationRegion: 'RS-00' }),
   ]);
   expect([late!.asOf.slice(0, 10), isOpen(late!, 'SG-11')]).toEqual([TODAY, true]);
+});
+
+test.each([[[1, 2]], [[2, 1]]])('of revisions and events %j in one batch the highest counts', async (order) => {
+  const { caseRef, authority, recordedAt: at } = onRecord();
+  const reviews = service.app.get(ReviewService);
+  const revisions = order.map((revision) => onRecord({ caseRef, revision }, { realRiskOfHarm: revision === 2 ? 'yes' : 'no' }));
+  const events = order.map((version) =>
+    messageOf(ReturnReopened, { caseRef, authority, at, version, revision: 2, destinationCountry: 'GE' }),
+  );
+  await service.app.get(Transactions).run(SYSTEM, async (tx) => {
+    await reviews.reviewReceived(tx, revisions);
+    await reviews.follow(tx, events, { isOpen: true });
+  });
+  const told = await service.reviewOf(caseRef);
+  expect([told.revision, isOpen(told, 'SG-01')]).toEqual([2, true]);
+  const kept = `SELECT stale, event_version FROM review_input i JOIN reviewed_return USING (case_ref) WHERE case_ref = $1 ORDER BY i.revision`;
+  expect(await service.rows(kept, [caseRef])).toEqual([true, false].map((stale) => ({ stale, event_version: 2 })));
+});
+
+test('a return that can share no verdict is not taken to come out as before', async () => {
+  const to = { destinationCountry: 'UY', destinationRegion: 'UY-MO' };
+  const [alike, turned, signedOtherwise] = [onRecord(to), onRecord(to), onRecord(to)];
+  await service.submit([alike, turned, signedOtherwise]);
+  await service.settled();
+  const { profile_version: version } = await newest(alike.caseRef);
+  await service.rows(`UPDATE reviewed_return SET profile_version = 0 WHERE country = 'UY'`);
+  await service.rows('UPDATE reviewed_return SET signature_ends = $2 WHERE case_ref = $1', [turned.caseRef, TODAY]);
+  await service.rows('UPDATE reviewed_return SET scheme = case_ref WHERE case_ref = $1', [signedOtherwise.caseRef]);
+  const { leadingThere } = await service.app
+    .get(ComparisonService)
+    .compare({ country: 'UY', version, settledVersion: 0, hasTurned: false });
+  expect(new Set(leadingThere)).toEqual(new Set([turned.caseRef, signedOtherwise.caseRef]));
 });
 
 test('one case that cannot be reviewed holds up no other, and nobody is approved by its old review', async () => {

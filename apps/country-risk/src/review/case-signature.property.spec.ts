@@ -2,10 +2,12 @@ import { addDays, EVIDENCE_KIND_CODES, FACTS } from '@safeguard/contracts';
 import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
 import fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
+import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { signatureOf, verdictKey } from './case-signature.js';
 import { judge } from './made-review.js';
-import { endOfShared } from './renewal.js';
+import type { Outdated } from './outdated.js';
+import { endOfShared, sortOutdated } from './renewal.js';
 import type { ReviewCase } from './review-case.js';
 
 const rulebook = loadRulebook();
@@ -182,4 +184,22 @@ test('any fact that a rule reads makes another signature', () => {
   expect(read.size).toBeGreaterThan(60);
   for (const name of read)
     expect([name, signatureOf({ ...base, facts: { [name]: 'yes' } }, rulebook, TODAY).signature]).not.toEqual([name, signature]);
+});
+
+test('a region that a rule names and an unknown one have signatures of their own; all others share one', () => {
+  const applies = "may(f.destinationRegion, ['GE-AB'])";
+  const safeguards = rulebook.content.safeguards.map((rule) => (rule.code === 'SG-14' ? { ...rule, applies } : rule));
+  const naming = compileRulebook({ ...rulebook.content, safeguards });
+  const signatures = ['GE-AB', 'unknown', 'GE-TB', 'GE-AJ'].map(
+    (destinationRegion) =>
+      signatureOf(caseOf({ facts: { destinationRegion }, records: [], window: 5, child: false }), naming, TODAY).signature,
+  );
+  expect(signatures.map((one) => signatures.indexOf(one))).toEqual([0, 1, 2, 2]);
+});
+
+test('from the day on which its signature ends a case is reviewed by itself', () => {
+  const signed = signatureOf(caseOf({ facts: {}, records: [], window: 5, child: false }), rulebook, TODAY);
+  const cases = [day(0), day(1), null].map((signatureEnds) => ({ dueOn: day(9), signature: { ...signed, signatureEnds } }) as Outdated);
+  const judgement = { profileVersion: 1, routeCrisis: null, destination: fc.sample(destination, 1)[0]!, rulebook, today: TODAY };
+  expect(sortOutdated(cases, () => judgement).alone.map(({ one }) => one)).toEqual([cases[0]]);
 });

@@ -231,6 +231,12 @@ describe('canonical form and digests', () => {
     expect(safeguardOf(code, worse, stored)?.status).toBe(status);
   });
 
+  test('a senior note against the return outlasts a worsening', () => {
+    const against: EvidenceRecord = { ...record('EV-34', '2026-05-01'), outcome: 'adverse', safeguards: ['SG-10'] };
+    const there = readProfile({ ...profile, ...worse }, rulebook.content.destination, '2026-03-10', 'GE-TB');
+    expect(evidenceOf(of({}, [against]), there, rulebook, '2026-03-10').state('EV-34', 'SG-10')).toBe('adverse');
+  });
+
   test('an assessment that was dated ahead falls with a crisis of the day it was filed, and shares no verdict with one that holds', () => {
     const paper = { ...record('EV-01', '2026-05-01'), validFrom: '2026-03-07' };
     const files = [of({}, [{ ...paper, writtenAt: MORNING }]), of({}, [paper])];

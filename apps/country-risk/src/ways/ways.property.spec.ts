@@ -8,11 +8,11 @@ import type { ReviewCase } from '../review/review-case.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { loadWrittenCases } from '../worked-example/written-case.loader.js';
 import { decisiveAnswers } from './decisive-answers.js';
-import { areContradictory } from './reconcile.js';
+import { areContradictory, reconciled } from './reconcile.js';
 import { betweenOthers } from './between-others.service.js';
 import { atOnce } from './in-parts.js';
 import { returnWays } from './return-ways.js';
-import type { Step, Way } from './step.js';
+import type { Helpful, Step, Way } from './step.js';
 import type { ReviewedCase } from './supposed-case.js';
 
 const rulebook = loadRulebook();
@@ -277,4 +277,13 @@ test('others are answered while the ways of a case of which nothing is known are
   clearInterval(others);
   expect(turns).toBeGreaterThan(2);
   expect(ways).toEqual(atOnce(returnWays(of)));
+});
+
+test.each<[FactName, Helpful, Helpful]>([
+  ['yearsAway', { atMost: 2 }, { atMost: 4 }],
+  ['destinationRegion', { values: ['GE-TB'] }, 'any'],
+])('of two steps about %s the narrower stays, in either order', (fact, narrow, wide) => {
+  const steps = [narrow, wide].map((helpful): Step => ({ kind: 'establish', fact, helpful }));
+  const review: ReviewCase = { facts: {}, persons: [], evidence: [], travelWindow: null };
+  for (const way of [steps, steps.toReversed()]) expect(reconciled({ review } as ReviewedCase, way)).toEqual([steps[0]]);
 });

@@ -48,6 +48,7 @@ test('a new address ends the one before; ended, it is gone; a forged one never w
   await read(first).expect(404);
   await read(second).expect(200);
   await read(second.replace(/.\.ics$/, 'x.ics')).expect(404);
+  await read(second.replace(/\.ics$/, '.x.ics')).expect(404);
   await read('/api/calendar/none').expect(404);
   expect((await service.call('olga.officer', 'delete', '/api/subscriptions/calendar')).status).toBe(204);
   await read(second).expect(404);

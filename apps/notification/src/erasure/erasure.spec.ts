@@ -1,5 +1,6 @@
 import { messageOf, ReturnErased, ReturnInvited } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness, NOW } from '../../test/harness.js';
@@ -194,4 +195,11 @@ describe('what leads to the place of a rare case', () => {
 
 test('a connection that never said for whom it acts erases nothing', async () => {
   await expect(harness.rows(`SELECT reduce_alerts('{}', 'nothing')`)).rejects.toThrow('only the service itself');
+});
+
+test('the database reduces alerts for nobody but the service', async () => {
+  const reducing = harness.app
+    .get(Transactions)
+    .run({ ...SYSTEM, roles: ['operator'] }, (tx) => tx.query(`SELECT reduce_alerts('{}', 'nothing')`));
+  await expect(reducing).rejects.toThrow('only the service itself');
 });

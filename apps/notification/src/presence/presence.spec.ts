@@ -1,4 +1,5 @@
 import request from 'supertest';
+import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { DigestService } from '../delivery/digest.service.js';
@@ -50,6 +51,20 @@ test('whoever does not sign in any more is told nothing after five weeks: no mai
   expect([await told(), await calendar()]).toEqual([false, 404]);
   await service.call(MARA, 'get', '/api/alerts');
   expect([await told(), await calendar()]).toEqual([true, 200]);
+});
+
+test('a machine that only listens is never away, and never counts as somebody who looks', async () => {
+  await subscribed();
+  service.clock.advance({ days: 7 });
+  const [account] = await service.rows<Caller>(
+    `SELECT user_id AS "userId", organisation, roles FROM account_presence WHERE user_id LIKE '%|mara'`,
+  );
+  const presence = service.app.get(Presence);
+  await presence.note({ ...account!, machine: true });
+  service.clock.advance({ days: 400 });
+  expect(await told()).toBe(true);
+  expect(textOf('AL-34')).toBeUndefined();
+  expect(await service.app.get(Transactions).run(SYSTEM, (tx) => presence.readers(tx))).toEqual([]);
 });
 
 test('nobody falls silent unnoticed: she is warned and told, her organisation too (AL-34), until she is back', async () => {

@@ -55,6 +55,17 @@ test.each(LANGUAGES)('%s: a text message names no case, no country, no state', (
   expect(text.length).toBeLessThan(160);
 });
 
+test.each([
+  ['test', /^This is a test/],
+  ['away-soon', /within a week.* https:/],
+  ['away', /five weeks.* https:/],
+  ['removed', /Somebody else has ended.* https:/],
+] as const)('a text message of the kind %s says so in words, and nothing of a case', (kind, words) => {
+  const text = smsText({ ...notice, kind }, { language: 'en', timeZone: 'UTC' }, links.application);
+  expect(text).toMatch(words);
+  expect(text).not.toMatch(/c-1|a-1|MD|AL-08/);
+});
+
 test('a moment is told on the clock of its reader, also around midnight', () => {
   expect(moment('2027-07-01T22:30:00Z', 'Europe/Berlin')).toBe('2027-07-02 00:30 Europe/Berlin');
   expect(moment('2027-01-01T00:00:00Z', 'UTC')).toBe('2027-01-01 00:00 UTC');
