@@ -754,6 +754,14 @@ describe('over HTTP', () => {
     expect(found).toEqual([[true], false, '/problems/lowering-outdated']);
   });
 
+  test('the database takes no agreement that names nobody', async () => {
+    await lowering('TG-K');
+    const agreeing = app
+      .get(Transactions)
+      .run(SYSTEM, (tx) => tx.query(`UPDATE region_override SET confirmed_at = now() WHERE region = 'TG-K'`));
+    await expect(agreeing).rejects.toThrow('region_override_confirmed');
+  });
+
   test('nor does a lowering count again after its figures went stale', async () => {
     const confirm = await lowering('SN-DK', '2024-02-10');
     expect(await confirm()).toMatchObject({ stands: true });
