@@ -38,7 +38,8 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   hand_over_under_order: {
     slug: 'not-handed-over',
     status: 409,
-    detail: 'A general stop of a court or a monitor holds this return, and would not bind the other authority: it has to end first.',
+    detail:
+      'A general stop of a court or a monitor holds this return, or a destination that it had or may get, and would not bind the other authority: it has to end first.',
   },
   copy_not_held: { slug: 'legal-hold', status: 409, detail: 'The file is under a legal hold: ask the data protection officer.' },
   act_retracted_once: { slug: 'already-retracted', status: 409, detail: 'This act was retracted already.' },

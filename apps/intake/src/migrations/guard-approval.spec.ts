@@ -225,6 +225,7 @@ describe('what is missing or open stands in the way', () => {
     ['has run out', `valid_until = now()`],
     ['begins after the first day of travel', `covers_from = '${dayFromNow(22)}'`],
     ['ends before the last', `covers_to = '${dayFromNow(22)}'`],
+    ['names a null for a service', `services = '{NULL}'`],
     ['is for another country', `country = 'GH'`],
     ['is for another region', `region = 'NG-LA'`],
   ])('a promise that %s covers nothing (G-06)', async (_, difference) => {
@@ -840,6 +841,11 @@ describe('with the role that records acts', () => {
     await lift(enforced, 'SG-04', SARA);
     await lift(enforced, 'SG-04', SELIM);
     await refused(approve(acts, enforced, [SARA, SELIM]), enforced, /SG-04/);
+    const { met, na, ...rest } = safeguards({ open: ['SG-04'] });
+    const silentOnConsent = await given({ safeguards: { ...rest, na: [...na, ...met] } as never });
+    await lift(silentOnConsent, 'SG-04', SARA);
+    await lift(silentOnConsent, 'SG-04', SELIM);
+    await refused(sign(acts, silentOnConsent, OLGA), silentOnConsent, /SG-04/);
     // Two different senior officers: the one exception there is, and four eyes on the decision.
     await lift(debt, 'SG-04', SELIM);
     await refused(approve(acts, debt, [OLGA]), debt, /G-01/);

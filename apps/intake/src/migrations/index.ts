@@ -286,6 +286,7 @@ import { FitForOneJourney1781600210000 } from './1781600210000-fit-for-one-journ
 import { IssuerGoesWithTheFile1781600300000 } from './1781600300000-issuer-goes-with-the-file.js';
 import { EndsAtRisk1781700400000 } from './1781700400000-ends-at-risk.js';
 import { ContactsSince1781700410000 } from './1781700410000-contacts-since.js';
+import { UnknownLetsNothingPass1781700700000 } from './1781700700000-unknown-lets-nothing-pass.js';
 
 /** Intake's schema, oldest first. */
 
@@ -575,6 +576,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   IssuerGoesWithTheFile1781600300000,
   EndsAtRisk1781700400000,
   ContactsSince1781700410000,
+  UnknownLetsNothingPass1781700700000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

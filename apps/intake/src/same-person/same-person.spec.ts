@@ -365,6 +365,14 @@ test('a family registered together is halted for a refusal alone, and one person
   expect(await intake.count('stop', child, `cause = 'same-person'`)).toBe(1);
 });
 
+test('who has an open file outside any party is not taken along with a family unseen', async () => {
+  const token = newToken();
+  await identify(intake.acts, await intake.given(), token);
+  const his = await identify(intake.acts, await intake.given({ partyId: await partyOf('family') }), newToken());
+  await identify(intake.acts, his, token);
+  expect(await intake.count('stop', his, `cause = 'same-person'`)).toBe(1);
+});
+
 test('an objection or a stop on the first file holds the second, approved or not, and every new one asks anew', async () => {
   const token = newToken();
   const first = await identify(intake.acts, await intake.given(), token);

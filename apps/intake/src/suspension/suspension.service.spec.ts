@@ -158,6 +158,24 @@ describe('a hand-over', () => {
   const handOver = (file: CaseFile) => intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS });
   beforeAll(() => intake.get('oskar.officer', '/api/returns'));
 
+  test.each([null, 'GH'])(
+    'sheds no stop of returns to a country by a destination that is %s for the moment',
+    async (destinationCountry) => {
+      const file = (await intake.post('olga.officer', '/api/returns', { facts: { destinationCountry: 'NG' } })).body;
+      const { body } = await order('mona.monitor', { ...ofNorth, country: 'NG' });
+      const revised = await intake.send(
+        'patch',
+        'olga.officer',
+        `/api/returns/${file.caseRef}`,
+        { facts: { destinationCountry } },
+        { revision: 1 },
+      );
+      const handed = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS }, { revision: 2 });
+      await end('mona.monitor', body.suspensionId);
+      expect([revised.status, handed.body.type]).toEqual([200, '/problems/not-handed-over']);
+    },
+  );
+
   async function under(user: 'mona.monitor' | 'sara.senior', ordered: object, file: CaseFile) {
     const { suspensionId } = (await order(user, ordered)).body;
     const handed = await handOver(file);
