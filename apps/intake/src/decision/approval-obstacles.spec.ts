@@ -131,6 +131,11 @@ describe('re-confirmation', () => {
     return [...new Set(obstacles.flatMap(({ guard, about }) => (guard === 'case' ? about : [guard, ...about])))].sort();
   };
 
+  test('not of one signature after a lift, whatever was added since', () => {
+    const lifts = [{ safeguard: 'SG-04', revision: 2, signedBy: 's', overtaken: false }];
+    expect(reconfirm({ revision: 3, lifts })).toContain('second-missing');
+  });
+
   test('by anyone entitled, once everything holds again', () => {
     expect(reconfirm({})).toEqual([]);
     expect(reconfirm({ confirmations: [] })).toEqual(expect.arrayContaining(['G-06']));

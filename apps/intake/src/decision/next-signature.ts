@@ -37,9 +37,10 @@ export function outdatedDecision(standing: CaseStanding, approval: Approval, cle
   const { supportRequest } = standing;
   const same = [...(supportRequest?.services ?? [])].sort().join() === [...approval.requiredServices].sort().join();
   const signatures = signaturesOf(standing, approval.decisionRevision, approval.attempt);
+  const weight = decisionWeight(standing, approval.decisionRevision);
   return {
     // As if it had been taken back: the guard lets nobody re-confirm it.
-    signatures: signatureObstacles(approval.suspension?.hasBarredSigner === true ? [] : signatures, decisionWeight(standing)),
+    signatures: signatureObstacles(approval.suspension?.hasBarredSigner === true ? [] : signatures, weight),
     changes: [
       ...(approval.decisionRevision < standing.additiveSince ? (['revised-since-decision'] as const) : []),
       ...(supportRequest !== null && !same ? (['services-changed'] as const) : []),

@@ -8,7 +8,8 @@ import type { DecisionWeight } from './required-signatures.js';
 /** How heavy a decision on this case is now, or was when she left on it; without a review the heaviest. */
 export function decisionWeight(standing: CaseStanding, revision = standing.revision): DecisionWeight {
   const review = standing.departure?.clearedOn ?? standing.review;
-  const lifted = standing.lifts.some((lift) => lift.revision === revision && isLiftable(lift.safeguard));
+  // A decision outlasts additions, and a lift may come after one.
+  const lifted = standing.lifts.some((lift) => lift.revision >= revision && isLiftable(lift.safeguard));
   const refused = standing.lastRefusedAt !== null;
   return { level: review?.overallLevel ?? 'critical', child: review?.child ?? true, lifted, refused };
 }

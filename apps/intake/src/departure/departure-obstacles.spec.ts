@@ -346,6 +346,7 @@ test('T-08 is ten working days for high, critical, a child and a lift, and runs 
   for (const review of [reviewed({ overallLevel: 'high' }), reviewed({ overallLevel: 'critical' }), reviewed({ child: true })])
     expect(end({ review })).toBe('2026-03-02');
   expect(end({ lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's', overtaken: false }] })).toBe('2026-03-02');
+  expect(end({ revision: 2, lifts: [{ safeguard: 'SG-04', revision: 2, signedBy: 's', overtaken: false }] })).toBe('2026-03-02');
   const apart = [telling(['person'], after(-14 * DAY)), telling(['representative'], after(-7 * DAY))];
   expect(end({}, { represented: true, notifications: apart })).toBe('2026-03-02');
 });

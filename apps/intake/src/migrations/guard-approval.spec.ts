@@ -1350,6 +1350,21 @@ describe('what the guard reads is not changed behind it', () => {
     },
   );
 
+  test('a lift after an addition weighs on the decision from before it', async () => {
+    const file = await given();
+    await approve(acts, file);
+    await inTransaction(acts, async () => {
+      await revise(acts, file.returnId, 2, { additive: true });
+      await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+    });
+    await addReview(projections, file, { revision: 2, version: 2, safeguards: safeguards({ open: ['SG-04'] }) });
+    await becomes(acts, SARA);
+    const lift = { lift_id: randomUUID(), revision: 2, safeguard: 'SG-04', signed_by: SARA.user, signed_role: SARA.role };
+    await record(file, 'lift', { ...lift, signed_at: dayFromNow(0) });
+    const { rows } = await outside.query('SELECT days_to_object($1, 1) AS days, signature_obstacles($1, 1, 1) AS codes', [file.returnId]);
+    expect(rows).toEqual([{ days: 10, codes: ['G-01'] }]);
+  });
+
   test('a lift is not dated after the reviews that would overtake it', async () => {
     const lift = { lift_id: randomUUID(), revision: 1, safeguard: 'SG-04', signed_by: SARA.user, signed_role: SARA.role };
     const file = await given();

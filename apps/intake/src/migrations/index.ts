@@ -287,6 +287,7 @@ import { IssuerGoesWithTheFile1781600300000 } from './1781600300000-issuer-goes-
 import { EndsAtRisk1781700400000 } from './1781700400000-ends-at-risk.js';
 import { ContactsSince1781700410000 } from './1781700410000-contacts-since.js';
 import { UnknownLetsNothingPass1781700700000 } from './1781700700000-unknown-lets-nothing-pass.js';
+import { NeitherHiddenNorAnswered1781700900000 } from './1781700900000-neither-hidden-nor-answered.js';
 
 /** Intake's schema, oldest first. */
 
@@ -577,6 +578,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EndsAtRisk1781700400000,
   ContactsSince1781700410000,
   UnknownLetsNothingPass1781700700000,
+  NeitherHiddenNorAnswered1781700900000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

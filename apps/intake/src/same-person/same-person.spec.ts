@@ -35,6 +35,7 @@ import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-
 import { EnteredAgainByName1781200200000 } from '../migrations/1781200200000-entered-again-by-name.js';
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
+import { NeitherHiddenNorAnswered1781700900000 } from '../migrations/1781700900000-neither-hidden-nor-answered.js';
 import { SamePersonWorker } from './same-person.worker.js';
 import { SecondLookService } from './second-look.service.js';
 
@@ -971,9 +972,9 @@ describe('what a partner reported after her first return', () => {
   const arrived = (file: CaseFile, condition: 'safe' | 'concern' = 'safe') =>
     messageOf(ArrivalConfirmed, { ...about(file, 2), condition, handoverAccepted: true });
   const harmed = (file: CaseFile) => messageOf(ConcernRaised, { ...about(file, 3), organisation: 'ngo-harbour', safety: 'harmed' });
-  const missed = (file: CaseFile) => messageOf(ArrivalMissed, { ...about(file, 1), cause: 'not-met' });
-  const visited = (file: CaseFile, adverse: boolean) =>
-    messageOf(FollowUpRecorded, { ...about(file, 3), followUpId: randomUUID(), month: 1, adverse, last: false, stopped: false });
+  const missed = (file: CaseFile, version = 1) => messageOf(ArrivalMissed, { ...about(file, version), cause: 'not-met' });
+  const visited = (file: CaseFile, adverse: boolean, stopped = false) =>
+    messageOf(FollowUpRecorded, { ...about(file, 3), followUpId: randomUUID(), month: 1, adverse, last: false, stopped });
   const overdue = (file: CaseFile, version: number, secondInARow: boolean) =>
     messageOf(FollowUpOverdue, { ...about(file, version), followUpId: randomUUID(), dueAt: new Date().toISOString(), secondInARow });
   async function reports(file: CaseFile, messages: readonly object[]): Promise<void> {
@@ -1002,6 +1003,18 @@ describe('what a partner reported after her first return', () => {
     const first = await returned(token);
     await reports(first, said(first));
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
+  });
+
+  test('nothing, twice, and then that she wants no visits, also before the upgrade', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new NeitherHiddenNorAnswered1781700900000()];
+    await migration.down(owner as never);
+    const token = newToken();
+    const first = await returned(token);
+    await reports(first, [overdue(first, 1, true), arrived(first), visited(first, false, true)]);
+    const next = await identify(intake.acts, await intake.given(), token);
+    const before = await view(next);
+    await migration.up(owner as never);
+    expect([before.halts, (await view(next)).halts]).toEqual([[], ['same-person']]);
   });
 
   test.each([
@@ -1033,6 +1046,14 @@ describe('what a partner reported after her first return', () => {
     const first = await leaves(await register({ persons, ...known }));
     await reports(first, [arrived(first)]);
     expect((await view(await register({ persons }))).halts).toEqual(halts);
+  });
+
+  test('nor that she was not met after a later departure', async () => {
+    const first = await intake.given();
+    await reports(first, [arrived(first)]);
+    await reports(await leaves(first), [missed(first, 3)]);
+    // Asked directly: until it is ended, the halt for that first arrival is a question too.
+    expect((await intake.outside.query('SELECT unnest(harm_reported($1))', [first.returnId])).rows).toHaveLength(1);
   });
 
   test('nor that she could not be found afterwards', async () => {
@@ -1145,6 +1166,49 @@ test('the cooling-off on the next file runs from when her no was recorded, and a
 
 const against = async ({ returnId }: Pick<CaseFile, 'returnId'>): Promise<unknown> =>
   (await intake.outside.query('SELECT consent_obstacles($1) AS codes', [returnId])).rows[0].codes;
+
+describe('whose no it was on her other file', () => {
+  async function afterTheNoOf(who: 0 | 1) {
+    const identity = somebody();
+    const { caseRef } = await register({
+      facts: { returnBasis: 'voluntary', consentStatus: 'given' },
+      persons: [{ identity }, { role: 'accompanying', relation: 'spouse' }],
+    });
+    const at = `/api/returns/${caseRef}`;
+    const { persons } = await view({ caseRef });
+    const no = { personRef: persons[who].personRef, code: 'CN-01', given: false, ...SIGNED };
+    expect((await intake.post('olga.officer', `${at}/consents`, no)).status).toBe(201);
+    const change = async (patch: object) => {
+      const { status, body } = await intake.send('patch', 'sara.senior', at, patch, { revision: (await view({ caseRef })).revision });
+      expect([status, body.detail]).toEqual([200, undefined]);
+    };
+    return { identity, persons, change };
+  }
+  const forced = (identity: object) => register({ facts: { returnBasis: 'forced' }, persons: [{ identity }] });
+
+  test('hers, also once her birth date is corrected', async () => {
+    const { persons, change } = await afterTheNoOf(0);
+    const identity = somebody();
+    await change({
+      persons: [
+        { personRef: persons[0].personRef, identity },
+        { personRef: persons[1].personRef, role: 'accompanying', relation: 'spouse' },
+      ],
+    });
+    expect(await against(await forced(identity))).toEqual(['T-09']);
+  });
+
+  test.each([
+    { facts: { consentStatus: 'withdrawn' } },
+    { evidence: [{ kind: 'EV-12', outcome: 'adverse', basis: 'shown', issuerRole: 'person', validFrom: dayFromNow(0) }] },
+  ])('a companion’s is not hers, and does not hide hers (%#)', async (hers) => {
+    const { identity, change } = await afterTheNoOf(1);
+    const next = await forced(identity);
+    expect(await against(next)).toEqual([]);
+    await change(hers);
+    expect(await against(next)).toEqual(['T-09']);
+  });
+});
 
 /** Puts a word on the return itself (EV-12) on file. */
 async function recordsWord({ returnId }: CaseFile, outcome: string, day: string, persons: readonly string[]): Promise<void> {
@@ -1345,7 +1409,12 @@ test('a refusal with which a file is registered holds on her later files, and su
 
 test('an upgrade suspends what was approved over a refusal, or with a parent who may have sold the elder sister', async () => {
   const owner = await intake.connectionOfOwner();
-  const migrations = [new HerOwnWord1770700000900(), new WhoCanBeTheParent1770700000901(), new StandingReadOnce1781200000000()];
+  const migrations = [
+    new HerOwnWord1770700000900(),
+    new WhoCanBeTheParent1770700000901(),
+    new StandingReadOnce1781200000000(),
+    new NeitherHiddenNorAnswered1781700900000(),
+  ];
   for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const token = newToken();
   const own = await identify(intake.acts, await intake.given({ ownWish: false, evidence: [] }), token);
