@@ -288,6 +288,7 @@ import { EndsAtRisk1781700400000 } from './1781700400000-ends-at-risk.js';
 import { ContactsSince1781700410000 } from './1781700410000-contacts-since.js';
 import { UnknownLetsNothingPass1781700700000 } from './1781700700000-unknown-lets-nothing-pass.js';
 import { NeitherHiddenNorAnswered1781700900000 } from './1781700900000-neither-hidden-nor-answered.js';
+import { UncalledFunctions1781700900100 } from './1781700900100-uncalled-functions.js';
 
 /** Intake's schema, oldest first. */
 
@@ -579,6 +580,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ContactsSince1781700410000,
   UnknownLetsNothingPass1781700700000,
   NeitherHiddenNorAnswered1781700900000,
+  UncalledFunctions1781700900100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
