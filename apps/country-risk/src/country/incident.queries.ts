@@ -21,11 +21,25 @@ export async function lockIncidents(tx: Tx): Promise<void> {
 
 export async function insertDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
   await tx.query(
-    `INSERT INTO taken_to (case_ref, version, country, departed_at, outside)
-     SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::timestamptz[], $5::boolean[]) AS n (case_ref)
+    `INSERT INTO taken_to (case_ref, version, country, departed_at, outside, revision)
+     SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::timestamptz[], $5::boolean[], $6::int[]) AS n (case_ref)
       WHERE ${NOT_ERASED} ON CONFLICT DO NOTHING`,
-    (['caseRef', 'version', 'destinationCountry', 'departedAt', 'outside'] as const).map((field) => departures.map((one) => one[field])),
+    (['caseRef', 'version', 'destinationCountry', 'departedAt', 'outside', 'revision'] as const).map((field) =>
+      departures.map((one) => one[field]),
+    ),
   );
+}
+
+/** Only while that departure stands: once she is back, a revision is another plan. */
+const NAMED_LATER = `t.case_ref = ANY ($1) AND t.country IS NULL
+  AND r.case_ref = t.case_ref AND r.event_version = t.version AND r.revision > t.revision AND r.country IS NOT NULL`;
+
+export async function isAnyNamedLater(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
+  return (await tx.query<unknown[]>(`SELECT FROM taken_to t, reviewed_return r WHERE ${NAMED_LATER}`, [caseRefs])).length > 0;
+}
+
+export async function fillCountries(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  await tx.query(`UPDATE taken_to t SET country = r.country FROM reviewed_return r WHERE ${NAMED_LATER}`, [caseRefs]);
 }
 
 export async function insertReports(tx: Tx, reports: readonly HarmReport[]): Promise<void> {

@@ -5,7 +5,15 @@ import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, roundedUp } from '@safeguard/platform';
 import type { IncidentsView } from './country.dto.js';
-import { countIncidents, insertDepartures, insertReports, isAnyReported, lockIncidents } from './incident.queries.js';
+import {
+  countIncidents,
+  fillCountries,
+  insertDepartures,
+  insertReports,
+  isAnyNamedLater,
+  isAnyReported,
+  lockIncidents,
+} from './incident.queries.js';
 import type { HarmReport, IncidentCount } from './incident.queries.js';
 
 /** What the profile shows: an alert for each case would count them one by one. */
@@ -33,7 +41,17 @@ export class IncidentService {
     const caseRefs = departures.map(({ caseRef }) => caseRef);
     const before = (await isAnyReported(tx, caseRefs)) ? await countIncidents(tx) : null;
     await insertDepartures(tx, departures);
+    await fillCountries(tx, caseRefs);
     if (before !== null) await this.tellWhatIsNew(tx, before);
+  }
+
+  /** Where she was removed to may become known only afterwards. */
+  async noteRevisions(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (!(await isAnyNamedLater(tx, caseRefs))) return;
+    await lockIncidents(tx);
+    const before = await countIncidents(tx);
+    await fillCountries(tx, caseRefs);
+    await this.tellWhatIsNew(tx, before);
   }
 
   async noteHarm(tx: Tx, reports: readonly HarmReport[]): Promise<void> {

@@ -1,5 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { ConcernRaised, FollowUpRecorded, messageOf, ReturnDeparted, ReturnErased, ReturnRevised } from '@safeguard/contracts';
+import {
+  ConcernRaised,
+  FollowUpRecorded,
+  messageOf,
+  ReturnDeparted,
+  ReturnErased,
+  ReturnReopened,
+  ReturnRevised,
+} from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
@@ -7,6 +15,7 @@ import { until } from '@safeguard/testing';
 import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
+import { CountryNamedLater1781700800000 } from '../migrations/1781700800000-country-named-later.js';
 import { ReplayService } from '../review/replay.service.js';
 import { StandingService } from '../review/standing.service.js';
 import { StoredReviewService } from '../review/stored-review.service.js';
@@ -138,7 +147,7 @@ test('a service that stopped after it was told reduces the case when it runs aga
 
 describe('3.4: the mark that harm after a return leaves on the destination', () => {
   const on = (day: string) => `2026-${day}T08:00:00.000Z`;
-  const left = (caseRef: string, destinationCountry: string, day = '05-01', version = 2, outside = false) =>
+  const left = (caseRef: string, destinationCountry: string | null, day = '05-01', version = 2, outside = false) =>
     messageOf(ReturnDeparted, {
       ...{ caseRef, version, revision: 1, authority: 'authority-north', destinationCountry, at },
       ...{ departedAt: on(day), scheduledArrivalAt: null, outside, child: false, level: null },
@@ -208,12 +217,42 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
     expect([await marks('GH'), await marks('TG')]).toEqual([FEW, NONE]);
   });
 
+  const named = (caseRef: string, destinationCountry: string, revision: number) =>
+    messageOf(ReturnRevised, onRecord({ caseRef, revision, destinationCountry, destinationRegion: null }));
+
+  test.each([
+    ['in order', 'SN', false],
+    ['backwards', 'BJ', true],
+  ])('is on the country of a removal that is named later, told %s', async (_, country, isBackwards) => {
+    const [caseRef, alerts] = [randomUUID(), await service.alerts()];
+    const story = [left(caseRef, null, '05-01', 2, true), concern(caseRef), named(caseRef, country, 2)];
+    for (const message of isBackwards ? story.toReversed() : story) await heard(message);
+    expect(await marks(country)).toEqual(FEW);
+    await until(() => alerts.some(({ dedupeKey }) => dedupeKey === `AL-42:${country}:2026-Q3:5`));
+  });
+
+  test('is not on the country of a plan from before that removal, or from after she is back', async () => {
+    const caseRef = randomUUID();
+    const removal = messageOf(ReturnDeparted, { ...left(caseRef, null, '05-01', 2, true), revision: 3 });
+    const back = messageOf(ReturnReopened, {
+      caseRef,
+      version: 3,
+      revision: 3,
+      authority: 'authority-north',
+      destinationCountry: null,
+      at,
+    });
+    for (const message of [named(caseRef, 'KE', 2), removal, concern(caseRef), back, named(caseRef, 'KE', 4)]) await heard(message);
+    expect(await marks('KE')).toEqual(NONE);
+  });
+
   test('is left by somebody who departed before the upgrade', async () => {
     const [caseRef, migration] = [randomUUID(), new IncidentMarks1780100000000()];
     await heard(left(caseRef, 'AM'));
     const db = { query: (sql: string) => service.rows(sql) } as QueryRunner;
     await migration.down(db);
     await migration.up(db);
+    await new CountryNamedLater1781700800000().up(db);
     await heard(concern(caseRef));
     expect(await marks('AM')).toEqual(FEW);
   });

@@ -27,6 +27,7 @@ import { EndRequestsLapse1779400000000 } from './1779400000000-end-requests-laps
 import { IncidentMarks1780100000000 } from './1780100000000-incident-marks.js';
 import { LoweringsAgreedAnew1781600100100 } from './1781600100100-lowerings-agreed-anew.js';
 import { OutdatedLowerings1781700100000 } from './1781700100000-outdated-lowerings.js';
+import { CountryNamedLater1781700800000 } from './1781700800000-country-named-later.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -64,4 +65,5 @@ export const MIGRATIONS: MigrationClass[] = [
   LoweringsAgreedAnew1781600100100,
   OutdatedLowerings1781700100000,
   SystemOrNot1781700600000,
+  CountryNamedLater1781700800000,
 ];

@@ -5,6 +5,7 @@ import type { FactsOnRecord } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { IncidentService } from '../country/incident.service.js';
 import { EventAlerts } from '../country-event/event-alerts.service.js';
 import { ReviewService } from './review.service.js';
 
@@ -15,6 +16,7 @@ export class ReviewConsumer {
     private readonly inbox: Inbox,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
+    private readonly incidents: IncidentService,
   ) {}
 
   @EventPattern<string>(ReturnSubmitted.type)
@@ -45,9 +47,8 @@ export class ReviewConsumer {
   /** Only the facts name the countries on the way, and they may come after the departure and an event there. */
   private async review(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
     await this.reviews.reviewReceived(tx, records);
-    await this.alerts.catchUp(
-      tx,
-      records.map(({ caseRef }) => caseRef),
-    );
+    const caseRefs = records.map(({ caseRef }) => caseRef);
+    await this.alerts.catchUp(tx, caseRefs);
+    await this.incidents.noteRevisions(tx, caseRefs);
   }
 }
