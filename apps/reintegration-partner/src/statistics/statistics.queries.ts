@@ -14,6 +14,9 @@ export interface DestinationCounts {
   readonly people?: Readonly<Record<'all' | 'inTime' | 'late' | 'adverse' | 'notAdverse', number>> | null;
 }
 
+/** A case counts when it first names a country: the quarter of its registration may be counted for good by then. */
+const FIRST_WITH_COUNTRY = `r.country IS NOT NULL
+  AND NOT EXISTS (SELECT FROM support_request b WHERE b.case_ref = r.case_ref AND b.revision < r.revision AND b.country IS NOT NULL)`;
 const IN_TIME = '(f.reported_at <= f.overdue_at) IS TRUE';
 /** As `tellsOfHarm`: that nobody knows is no finding; what others say of somebody who cannot be reached is. */
 const harm = (safety: string, signs: string): string => `(${safety} NOT IN ('safe', 'unknown') OR ${signs} IN ('suspected', 'confirmed'))`;
@@ -29,7 +32,7 @@ export function destinationCounts(tx: Tx, from: string, before: string): Promise
     tx,
     `WITH requests AS (
        SELECT r.country, count(*) AS total, count(*) FILTER (WHERE EXISTS (SELECT FROM confirmation k WHERE k.case_ref = r.case_ref)) AS served
-       FROM support_request r WHERE r.version = 1 AND r.created_at >= $1 AND r.created_at < $2 AND r.country IS NOT NULL GROUP BY 1),
+       FROM support_request r WHERE r.created_at >= $1 AND r.created_at < $2 AND ${FIRST_WITH_COUNTRY} GROUP BY 1),
      arrivals AS (
        SELECT a.country, count(*) AS total, count(*) FILTER (WHERE a.state = 'confirmed' AND a.warned = 0) AS in_time
        FROM arrival a WHERE a.departed_at >= $1 AND a.departed_at < $2 AND a.state <> 'called-off' AND a.country IS NOT NULL GROUP BY 1),
@@ -58,7 +61,7 @@ export async function keptCounts(tx: Tx, from: Date): Promise<DestinationCounts[
 export async function quartersOf(tx: Tx, caseRefs: readonly string[], now: Date): Promise<Date[]> {
   const rows = await tx.query<{ from: Date }[]>(
     `SELECT DISTINCT date_trunc('quarter', at, 'UTC') AS "from" FROM (
-       SELECT created_at AS at FROM support_request WHERE case_ref = ANY ($1::uuid[]) AND version = 1
+       SELECT created_at AS at FROM support_request r WHERE case_ref = ANY ($1::uuid[]) AND ${FIRST_WITH_COUNTRY}
        UNION ALL SELECT departed_at FROM arrival WHERE case_ref = ANY ($1::uuid[])
        UNION ALL SELECT overdue_at FROM follow_up WHERE case_ref = ANY ($1::uuid[])) c
      WHERE date_trunc('quarter', at, 'UTC') + interval '3 months' <= $2

@@ -113,6 +113,18 @@ test('harm that is told between visits counts, and that nobody knows does not', 
   expect((await quarter('2027-Q3')).body.items).toMatchObject([{ adverse: { total: 20, count: 6 } }]);
 });
 
+test('a case whose country is named later counts once, in the quarter in which it was', async () => {
+  service.clock.set('2027-12-20T09:00:00.000Z');
+  const cases = Array.from({ length: 5 }, () => facts({ destinationCountry: null, destinationRegion: null }));
+  await Promise.all(cases.map((message) => service.requested(message)));
+  service.clock.set('2028-01-10T09:00:00.000Z');
+  for (const revision of [2, 3])
+    await Promise.all(cases.map(({ caseRef }) => service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision }))));
+  service.clock.set('2028-04-02T09:00:00.000Z');
+  expect((await quarter('2027-Q4')).body.items).toEqual([]);
+  expect((await quarter('2028-Q1')).body.items).toMatchObject([{ country: 'MD', served: { total: 5 } }]);
+});
+
 test('promises kept move a partner in the ranking, once there are enough of them', async () => {
   service.clock.set('2027-04-02T09:00:00.000Z');
   const { partnerId } = await service.partner('ngo-harbour', { partner: { outcomeScore: 0.5 } });
