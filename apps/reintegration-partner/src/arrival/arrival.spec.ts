@@ -806,6 +806,41 @@ test('a partner that does not lead knows that the person has left, also after th
   expect(await hasLeft()).toBe(true);
 });
 
+const NOWHERE = { destinationCountry: null, destinationRegion: null };
+
+describe.each([
+  ['days', { travelWindow: null }],
+  ['country', NOWHERE],
+])('%s made unknown after a cleared departure', (_, change) => {
+  const revise = (caseRef: string) => service.requested(messageOf(ReturnRevised, { ...facts(change), caseRef, revision: 2 }));
+  async function saysYes(user: typeof COORDINATOR): Promise<number> {
+    const [asked] = (await service.call(user, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
+    expect(asked).toBeDefined();
+    const days = { coversFrom: asked!.plannedWeeks?.from, coversTo: asked!.plannedWeeks?.to };
+    return (await service.confirm(user, asked!.supportRequestId, days)).status;
+  }
+
+  test('her partner stays, and another can take over', async () => {
+    const caseRef = await onTheWay();
+    await service.partner('ngo-lighthouse');
+    const { requestId } = await revise(caseRef);
+    const withdrawn = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'funding' });
+    expect(withdrawn.status).toBeLessThan(300);
+    expect(await saysYes(OTHER)).toBe(201);
+  });
+
+  test('partners are asked anew where that overtakes the departure', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+    service.clock.set(DEPARTED);
+    await revise(message.caseRef);
+    await service.send(departed(message.caseRef));
+    await service.settled();
+    expect(await saysYes(COORDINATOR)).toBe(201);
+  });
+});
+
 describe('removed outside clearance', () => {
   const REMOVED = '2027-06-10T08:00:00.000Z';
   const removal = (caseRef: string) => departed(caseRef, { outside: true, departedAt: REMOVED, at: REMOVED, scheduledArrivalAt: null });
@@ -874,6 +909,20 @@ describe('removed outside clearance', () => {
     await service.partner('ngo-harbour');
     await service.due();
     await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
+  });
+
+  test('to a country that is named later: alarms and visits are of that country', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts(NOWHERE);
+    const { caseRef } = message;
+    await service.requested(message);
+    service.clock.set(REMOVED);
+    await service.send(departed(caseRef, { outside: true, departedAt: REMOVED, scheduledArrivalAt: null, destinationCountry: null }));
+    await service.settled();
+    await service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2 }));
+    await takesOver(COORDINATOR, caseRef, '2027-06-07');
+    await service.requested(messageOf(ReturnRevised, { ...facts(NOWHERE), caseRef, revision: 3, destinationCountry: 'AL' }));
+    expect(await service.rows('SELECT country FROM arrival UNION SELECT country FROM follow_up')).toEqual([{ country: 'MD' }]);
   });
 
   test('on a planned day: who was silent is asked anew', async () => {

@@ -35,6 +35,16 @@ export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef
     );
 }
 
+/** A country that is known stays: alarms would tell another one to a partner of before. */
+export async function fillCountries(tx: Tx, cases: readonly Pick<FollowedCase, 'caseRef' | 'country'>[]): Promise<void> {
+  for (const table of ['arrival', 'follow_up'])
+    await tx.query(
+      `UPDATE ${table} a SET country = r.country FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, country text)
+       WHERE a.case_ref = r."caseRef" AND a.country IS NULL AND r.country IS NOT NULL`,
+      [JSON.stringify(cases)],
+    );
+}
+
 /** The persons said that they want no more visits. Answers those of whom that is news, and whose last visit was still to come. */
 export function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>[]> {
   return tx.query(

@@ -9,6 +9,7 @@ import { overdueKey, visitsEndedAlarm } from './follow-up-alarms.js';
 import {
   acceptMonitoring,
   declineMonitoring,
+  fillCountries,
   insertPlan,
   moveToAuthority,
   resumePlans,
@@ -76,9 +77,10 @@ export class FollowUpPlanService {
     await setPlansAside(tx, caseRefs);
   }
 
-  /** Whoever has left is awaited and visited on behalf of the authority that has the case now. */
-  moveToAuthority(tx: Tx, cases: Parameters<typeof moveToAuthority>[1]): Promise<void> {
-    return moveToAuthority(tx, cases);
+  /** Whoever has left is awaited and visited on behalf of the authority that has the case now, and in a country once one is known. */
+  async followRevisions(tx: Tx, cases: readonly Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>[]): Promise<void> {
+    await moveToAuthority(tx, cases);
+    await fillCountries(tx, cases);
   }
 
   /** CN-05 given again: the visits go on, with the one that is due. Else a false no would cost her half a year, or the last visit. */

@@ -98,6 +98,13 @@ export function withChildrenAsBefore(need: SupportNeed, { persons }: FactsOnReco
   return { ...need, heads: { ...need.heads, children } };
 }
 
+/** Days and country of a cleared journey stay when a revision makes them unknown: without them nobody could be asked to take over. */
+export function withJourneyAsKnown(need: SupportNeed, before: SupportNeed): SupportNeed {
+  if (hasLeftOutside(before)) return need;
+  const { country, region } = need.country === null ? before : need;
+  return { ...need, country, region, window: need.window ?? before.window };
+}
+
 /** Who left as an adult is one still when the paper that proved it has expired: a laissez-passer does so within days. */
 export function withAgeAsProven(record: FactsOnRecord, before: SupportNeed): FactsOnRecord {
   const { facts, persons } = record;

@@ -8,7 +8,7 @@ import { lastingEvidenceOf } from '../catalogue/required-services.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { speaks } from '../matching/suitability.js';
-import { needOf, withAgeAsProven, withChildrenAsBefore } from '../need/support-need.js';
+import { needOf, withAgeAsProven, withChildrenAsBefore, withJourneyAsKnown } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
@@ -80,11 +80,6 @@ export class IntakeFactsService {
             revised.map(({ caseRef }) => caseRef),
             true,
           );
-    await this.directory.refresh(
-      tx,
-      current.map(({ record }) => ({ country: record.destinationCountry ?? null, region: record.destinationRegion ?? null })),
-      current[0]?.directoryVersion,
-    );
     const needs = new Map(
       current.map(({ record, caseRef, leftOn, phase }) => {
         const known = before.get(caseRef);
@@ -93,13 +88,18 @@ export class IntakeFactsService {
         return [caseRef, { ...need, leftOn }];
       }),
     );
+    await this.directory.refresh(tx, [...needs.values()], current[0]?.directoryVersion);
     // Also by the first facts that come: the departure may have overtaken them.
     const left = current.filter(({ phase }) => phase === 'departed');
     const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
     if (sinceLeaving.length > 0)
-      await this.followUps.moveToAuthority(
+      await this.followUps.followRevisions(
         tx,
-        sinceLeaving.map(({ caseRef, record: { authority } }) => ({ caseRef, authority })),
+        sinceLeaving.map(({ caseRef, record: { authority, destinationCountry } }) => ({
+          caseRef,
+          authority,
+          country: destinationCountry ?? null,
+        })),
       );
     await this.followUps.decline(
       tx,
@@ -168,7 +168,7 @@ export class IntakeFactsService {
     const lasting = this.catalogues
       .required(record, lastingEvidenceOf)
       .filter(({ code }) => code !== VISITS || record.facts.monitoringChoice === 'accepted');
-    const need = needOf(record, servicesAbroad(required, lasting, known, dayOf(at)));
+    const need = withJourneyAsKnown(needOf(record, servicesAbroad(required, lasting, known, dayOf(at))), known.need);
     return known.confirmations.length > 0 ? withChildrenAsBefore(need, record, known.need) : need;
   }
 

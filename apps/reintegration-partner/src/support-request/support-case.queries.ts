@@ -252,6 +252,16 @@ export async function noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<
      WHERE c.case_ref = ANY ($1) AND r.support_request_id = c.support_request_id AND r.left_on IS DISTINCT FROM ${LEFT_ON}`,
     [caseRefs],
   );
+  // As `withJourneyAsKnown`, for a revision that has overtaken the departure.
+  await tx.query(
+    `UPDATE support_request r SET country = coalesce(r.country, b.country), region = CASE WHEN r.country IS NULL THEN b.region ELSE r.region END,
+       earliest = coalesce(r.earliest, b.earliest), latest = coalesce(r.latest, b.latest)
+     FROM support_case c, LATERAL (
+       SELECT * FROM support_request b WHERE b.case_ref = c.case_ref AND b.revision <= c.event_revision ORDER BY b.revision DESC LIMIT 1) b
+     WHERE c.case_ref = ANY ($1) AND c.phase = 'departed' AND r.support_request_id = c.support_request_id AND r.left_on IS NULL
+       AND (r.country IS NULL OR r.earliest IS NULL)`,
+    [caseRefs],
+  );
 }
 
 export async function markSupportLost(tx: Tx, caseRefs: readonly string[], lost: boolean): Promise<void> {
