@@ -49,6 +49,6 @@ export class ReviewConsumer {
     await this.reviews.reviewReceived(tx, records);
     const caseRefs = records.map(({ caseRef }) => caseRef);
     await this.alerts.catchUp(tx, caseRefs);
-    await this.incidents.noteRevisions(tx, caseRefs);
+    if (records.some(({ revision }) => revision > 1)) await this.incidents.noteRevisions(tx, caseRefs);
   }
 }
