@@ -22,6 +22,7 @@ export class UnknownLetsNothingPass1781700700000 implements MigrationInterface {
   readonly name = 'UnknownLetsNothingPass1781700700000';
 
   async up(db: QueryRunner): Promise<void> {
+    await db.query('LOCK TABLE planned_return IN EXCLUSIVE MODE');
     for (const [name, changes] of Object.entries(CHANGES)) await db.query(changed(name, changes));
     await db.query('SELECT hold_linked_files(ARRAY(SELECT DISTINCT f.return_id FROM earlier_file f ORDER BY 1))');
   }
