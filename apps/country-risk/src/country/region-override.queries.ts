@@ -69,7 +69,8 @@ export async function openOverrides(tx: Tx, country: string, at: Date): Promise<
 export async function unconfirmedLowerings(tx: Tx, country: string | null, at: Date): Promise<StoredOverride[]> {
   return tx.query(
     `SELECT ${COLUMNS} FROM region_override
-     WHERE ($2::text IS NULL OR country = $2) AND effect = 'lower' AND confirmed_at IS NULL AND ended_at IS NULL`,
+     WHERE ($2::text IS NULL OR country = $2) AND effect = 'lower' AND confirmed_at IS NULL AND ended_at IS NULL
+       AND until_day >= ($1::timestamptz AT TIME ZONE 'UTC')::date`,
     [at, country],
   );
 }

@@ -28,7 +28,6 @@ import type { RegionOverride } from './region-override.js';
 
 const rules = loadRulebook().content.destination;
 const TODAY = '2026-02-01';
-const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
 const value = (indicator: string, amount: number, region: string | null = null, referenceEnd = '2025-12-31'): IndicatorValue => ({
   indicator,
   region,
@@ -780,7 +779,7 @@ describe('over HTTP', () => {
     const counting = countDeaths('GM-B', 300, '2026-01-01');
     await untilWaitingForLock(db);
     const confirming = confirm();
-    await until(async () => (await db.query(WAITING)).rows.length >= 2);
+    await untilWaitingForLock(db, 2);
     await holder.query('COMMIT');
     holder.release();
     await db.end();
@@ -811,7 +810,7 @@ describe('over HTTP', () => {
     const keeping = post(`region-notes/${String(noteId)}/keeping`, {});
     await untilWaitingForLock(db);
     const ending = retract(noteId, second);
-    await until(async () => (await db.query(WAITING)).rows.length >= 2);
+    await untilWaitingForLock(db, 2);
     await holder.query('COMMIT');
     holder.release();
     const answers = [(await keeping).status, (await ending).status];

@@ -32,7 +32,7 @@ const CLEARING: Answers = {
 const clears = (facts: Facts, name: FactName): boolean => CLEARING[name]?.includes(facts[name]) === true;
 
 /** What is on file clears as much already: another answer in its place is a correction, or bad news. */
-const CLEARED: Answers = {
+const SETTLED_ON_FILE: Answers = {
   pregnancy: ['no'],
   monitoringChoice: ['accepted'],
   identificationChallenge: ['none', 'exhausted'],
@@ -47,7 +47,7 @@ export function mayBeRepeated(file: OnFile, { facts, travelWindow = null, answer
   const isNews = (name: FactName): boolean =>
     facts[name] === file.facts[name]
       ? name === 'pregnancy' && outgrown(file, travelWindow).length === 0
-      : CLEARED[name]?.includes(file.facts[name]) === true;
+      : SETTLED_ON_FILE[name]?.includes(file.facts[name]) === true;
   return (Object.keys(facts) as FactName[]).filter((name) => clears(facts, name) && !isNews(name) && !answeredAnew.includes(name));
 }
 
