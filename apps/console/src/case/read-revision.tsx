@@ -59,6 +59,7 @@ export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn 
       pos="sticky"
       top={64}
       mah="45dvh"
+      tabIndex={0}
       style={{ zIndex: 50, overflowY: 'auto' }}
     />
   );
