@@ -106,11 +106,18 @@ export class ProfileChangeService {
 
   /** For good: figures that come back to the level that was judged tell of another war than the analysts saw. */
   private async outdateLowerings(tx: Tx, before: ReadonlyMap<string, ProfileSnapshot>, at: Date): Promise<void> {
-    for (const lowering of await runningLowerings(tx, [...before.keys()], dayOf(at))) {
-      const { destination } = (await this.rulebooks.inForce(tx)).content;
-      const figures = [before.get(lowering.country)?.indicators ?? [], await newestIndicators(tx, [lowering.country])] as const;
-      if (!outlasts(lowering, figures, destination, dayOf(at))) await markOutdated(tx, lowering.overrideId, at);
-    }
+    const lowerings = await runningLowerings(tx, [...before.keys()], dayOf(at));
+    if (lowerings.length === 0) return;
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    const newest = await newestIndicators(tx, [...new Set(lowerings.map(({ country }) => country))]);
+    const figuresOf = (country: string) =>
+      [before.get(country)?.indicators ?? [], newest.filter((value) => value.country === country)] as const;
+    const outdated = lowerings.filter((lowering) => !outlasts(lowering, figuresOf(lowering.country), destination, dayOf(at)));
+    await markOutdated(
+      tx,
+      outdated.map(({ overrideId }) => overrideId),
+      at,
+    );
   }
 }
 

@@ -54,8 +54,8 @@ export async function runningLowerings(
   );
 }
 
-export async function markOutdated(tx: Tx, overrideId: string, at: Date): Promise<void> {
-  await tx.query('UPDATE region_override SET outdated_at = $2 WHERE region_override_id = $1', [overrideId, at]);
+export async function markOutdated(tx: Tx, overrideIds: readonly string[], at: Date): Promise<void> {
+  await tx.query('UPDATE region_override SET outdated_at = $2 WHERE region_override_id = ANY ($1)', [overrideIds, at]);
 }
 
 export async function openOverrides(tx: Tx, country: string, at: Date): Promise<StoredOverride[]> {
