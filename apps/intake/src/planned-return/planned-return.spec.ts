@@ -1980,6 +1980,16 @@ describe('an answer that a case system repeats', () => {
     expect(await sync({ facts })).toMatchObject({ consentStatus: 'not-asked', threatsReceived: 'yes' });
   });
 
+  test('is named where the rest contradicts the file without it', async () => {
+    const { sync, enter } = await synced({ identificationChallenge: 'none' });
+    await enter({ facts: { identificationStatus: 'refused', identificationChallenge: 'court-pending' } });
+    const facts = { identificationStatus: 'not-started', identificationChallenge: 'none' };
+    expect(await sync({ facts })).toContainEqual(
+      expect.objectContaining({ pointer: '#/facts/identificationChallenge', rule: 'answer-anew' }),
+    );
+    expect(await sync({ facts, answeredAnew: ['identificationChallenge'] })).toMatchObject(facts);
+  });
+
   test('is none for the later days that come with it; a person’s is taken, and so is one that warns', async () => {
     const facts = { pregnancy: 'early' };
     const { sync, enter } = await synced(facts);

@@ -115,7 +115,9 @@ export class RevisionService {
     const ofChildren = await meantForChildren(tx, asked, outsider);
     const revived = onePerFact([...(await graveAgain(tx, asked)), ...(await warnedOfAgain(tx, asked))]);
     const { patch, problems, next } = revised(asked, [...revived, ...ofChildren], refAt);
-    if (problems.length > 0) throw fieldProblems(problems);
+    // What was left out as a repetition may be why the rest contradicts the file.
+    if (problems.length > 0)
+      throw fieldProblems([...problems, ...news.problems.filter((left) => problems.some(({ pointer }) => pointer === left.pointer))]);
     if (next.after.evidence.length > roomFor(next.added))
       throw new Problem('too-much-evidence', 409, 'Take back duplicates and expired papers first. In case of danger, stop the return.');
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
