@@ -60,9 +60,7 @@ export async function departureRecord(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
             has_parent_elsewhere($1) AS "parentElsewhere", named_parent($1) AS "namedParent", is_parent_in_doubt($1) AS "parentInDoubt",
             has_adult_along($1) AS "adultAlong", leaves_child_of_former_family($1) AS "leavesChildOfFormerFamily",
-            EXISTS (SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
-                     WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
-                       AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",
+            is_unnamed_to_partner($1) AS "unnamedToPartner",
             (SELECT json_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) FROM calendar_of($1) c) AS calendar,
             (SELECT greatest(max(x.at), max(d.departed_at), reconfirmed_at($1)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
               WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "resumedAt",

@@ -310,13 +310,14 @@ test('G-11 is asked for every person; consent only of an own wish', async () => 
   await depart(file, approvalId);
 });
 
-test('G-11 what was found at one person is not answered by a word about everybody', async () => {
+test('G-11 what was found at one person is not answered by a word about everybody, and its answer brings no approval back', async () => {
   const { file, approvalId } = await ready();
   const child = await addPerson(acts, file);
   await recheck(file, ['papers-and-plan'], { person: child, outcome: 'fails', at: hours(-100) });
-  await refused(depart(file, approvalId), file, /: G-11, look-failed$/);
+  expect(await stateOf(file)).toBe('suspended');
+  await refused(depart(file, approvalId), file, /: G-11, look-failed, not-approved$/);
   await recheck(file, ['papers-and-plan'], { person: child, at: hours(-1) });
-  await depart(file, approvalId);
+  await refused(depart(file, approvalId), file, /: not-approved$/);
 });
 
 test('G-11: a look that failed stands against a signature for exactly as long as against the departure', async () => {
@@ -540,13 +541,13 @@ describe('G-12 the objection window (T-08)', () => {
 });
 
 describe('G-14 a family', () => {
-  async function family(): Promise<{ mother: Ready; child: CaseFile; partyId: string }> {
+  async function family(ofChild: Given = {}): Promise<{ mother: Ready; child: CaseFile; partyId: string }> {
     await becomes(acts, OLGA);
     const partyId = randomUUID();
     await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
       partyId,
     ]);
-    const child = await givenPerson({ partyId });
+    const child = await givenPerson({ ...ofChild, partyId });
     return { mother: await ready({ partyId }), child, partyId };
   }
 
@@ -595,6 +596,40 @@ describe('G-14 a family', () => {
     await refused(depart(child, approvalId), child, /: G-14$/);
     await recheck(mother.file, ['medicine-for-30-days']);
     await depart(child, approvalId);
+  });
+
+  const revised = (what: string) => (child: CaseFile) =>
+    outside.query(`UPDATE return_revision SET ${what} WHERE return_id = $1`, [child.returnId]);
+
+  test.each<[string, (child: CaseFile, mother: CaseFile) => Promise<unknown>]>([
+    ['way-not-reviewed', revised(`facts = facts - 'transitCountries'`)],
+    ['not-named-to-partner', revised(`facts = facts || '{"shareWithPartner": "yes"}'`)],
+    ['not-identified', (child) => outside.query('DELETE FROM person_token WHERE return_id = $1', [child.returnId])],
+    [
+      'G-01',
+      (child) =>
+        outside.query(
+          `BEGIN; SET LOCAL session_replication_role = replica; DELETE FROM decision WHERE return_id = '${child.returnId}' AND decided_by = '${SARA.user}'; COMMIT`,
+        ),
+    ],
+    [
+      'G-11',
+      async (_, mother) => {
+        await travels(mother, { plannedAt: hours(-19) });
+        await recheck(mother, ['papers-and-plan'], { at: hours(-1) });
+      },
+    ],
+  ])('nor while another would be kept at the gate for %s', async (obstacle, open) => {
+    const { mother, child } = await family({ level: 'high' });
+    await clockAt('0');
+    const approvalId = await approve(acts, child, [OLGA, SARA]);
+    await told(child);
+    await boarding();
+    await recheck(child);
+    await travels(mother.file, { countries: ['AT', 'TR', 'NG'] });
+    await open(child, mother.file);
+    await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
+    await refused(depart(child, approvalId), child, new RegExp(`: ${obstacle}`));
   });
 
   test('a separation decision lets one go alone', async () => {
@@ -662,6 +697,16 @@ describe('the journey', () => {
     await refused(depart(file, approvalId), file, obstacle);
     await travels(file, { countries: ['AT', 'TR', 'NG'] });
     await depart(file, approvalId);
+  });
+
+  test('is left on within its hours, and says when she is awaited', async () => {
+    const { file, approvalId } = await ready();
+    await boarding(hours(7));
+    for (const at of [hours(-12.1), hours(6)]) await refused(depart(file, approvalId, at), file, /: not-the-journey-planned$/);
+    const { rows } = await outside.query('SELECT scheduled_arrival_at AS at FROM departure WHERE departure_id = $1', [
+      await depart(file, approvalId),
+    ]);
+    expect(rows).toEqual([{ at: new Date(hours(6)) }]);
   });
 
   test('ends in the reviewed region, where one was', async () => {

@@ -289,6 +289,8 @@ import { ContactsSince1781700410000 } from './1781700410000-contacts-since.js';
 import { UnknownLetsNothingPass1781700700000 } from './1781700700000-unknown-lets-nothing-pass.js';
 import { NeitherHiddenNorAnswered1781700900000 } from './1781700900000-neither-hidden-nor-answered.js';
 import { UncalledFunctions1781700900100 } from './1781700900100-uncalled-functions.js';
+import { RelativesJudgedAlike1781800000000 } from './1781800000000-relatives-judged-alike.js';
+import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-suspends.js';
 
 /** Intake's schema, oldest first. */
 
@@ -581,6 +583,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   UnknownLetsNothingPass1781700700000,
   NeitherHiddenNorAnswered1781700900000,
   UncalledFunctions1781700900100,
+  RelativesJudgedAlike1781800000000,
+  FailedLookSuspends1781800000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -60,6 +60,12 @@ export class RecheckService {
         logged: { personRef: personRef ?? null },
         countedFrom: true,
       });
+      const { safeguard } = RECHECKS[kind];
+      // First, since the guard suspends with the row of the look, and cannot name the safeguard.
+      if (fails && standing.approval !== null) {
+        const { approvalId } = standing.approval;
+        await suspendApproval(tx, { returnId: standing.returnId, approvalId, causes: ['G-11', safeguard], at: now });
+      }
       await this.acts.effect(tx, standing, recorded, 'recheck', {
         recheck_id: newId(),
         kind,
@@ -67,11 +73,6 @@ export class RecheckService {
         person_ref: personRef ?? null,
         checked_at: recorded.happenedAt,
       });
-      const { safeguard } = RECHECKS[kind];
-      if (fails && standing.approval !== null) {
-        const { approvalId } = standing.approval;
-        await suspendApproval(tx, { returnId: standing.returnId, approvalId, causes: ['G-11', safeguard], at: now });
-      }
       const result = { actId: recorded.actId };
       if (outcome === 'holds' || kind !== 'consent') return { result };
       const alerts = await this.takeBack(tx, caller, standing, dto, recorded.happenedAt, now);
