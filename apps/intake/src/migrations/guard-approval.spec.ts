@@ -1092,6 +1092,16 @@ describe('carrying an approval on (ruling 15)', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
+  test('another outcome suspends also when the review after it came first, unless it is older than what was signed', async () => {
+    const file = await given();
+    await approve(acts, { ...file, reviewId: await addReview(projections, file, { version: 3 }) });
+    await addReview(projections, file, { version: 5 });
+    await addReview(projections, file, { version: 2, digest: 'e'.repeat(64) });
+    expect(await seen(file)).toMatchObject({ state: 'approved' });
+    await addReview(projections, file, { version: 4, digest: 'e'.repeat(64) });
+    expect(await seen(file)).toMatchObject({ state: 'suspended' });
+  });
+
   test('nobody writes the carried row by hand for an outcome it was not given for', async () => {
     const file = await given();
     const approvalId = await approve(acts, file);

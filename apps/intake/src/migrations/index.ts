@@ -291,6 +291,7 @@ import { NeitherHiddenNorAnswered1781700900000 } from './1781700900000-neither-h
 import { UncalledFunctions1781700900100 } from './1781700900100-uncalled-functions.js';
 import { RelativesJudgedAlike1781800000000 } from './1781800000000-relatives-judged-alike.js';
 import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-suspends.js';
+import { OvertakenOutcome1781800000200 } from './1781800000200-overtaken-outcome.js';
 
 /** Intake's schema, oldest first. */
 
@@ -585,6 +586,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   UncalledFunctions1781700900100,
   RelativesJudgedAlike1781800000000,
   FailedLookSuspends1781800000100,
+  OvertakenOutcome1781800000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
