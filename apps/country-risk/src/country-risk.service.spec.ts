@@ -456,13 +456,13 @@ describe('country-risk', () => {
       submitted(facts(passing!, 1, {}, { transitCountries: ['XK'] })),
     ]);
     for (const caseRef of [travelling, setsOut, later, arrived, passing]) await reviewOf(caseRef!);
-    const departed = (caseRef: string, destinationCountry: string, scheduledArrivalAt: string | null) =>
+    const departed = (caseRef: string, destinationCountry: string, scheduledArrivalAt: string | null, hour = '06:00') =>
       messageOf(ReturnDeparted, {
         ...{ caseRef, revision: 1, version: 2, authority: 'authority-north', destinationCountry, at: clock.now().toISOString() },
-        ...{ departedAt: `${TODAY}T06:00:00.000Z`, scheduledArrivalAt, outside: false, child: false, level: 'standard' as const },
+        ...{ departedAt: `${TODAY}T${hour}:00.000Z`, scheduledArrivalAt, outside: false, child: false, level: 'standard' as const },
       });
     await send([
-      departed(travelling!, 'XK', `${TODAY}T20:00:00.000Z`),
+      departed(travelling!, 'XK', `${TODAY}T20:00:00.000Z`, '09:04'), // by a clock that is fast
       departed(passing!, COUNTRY, `${TODAY}T20:00:00.000Z`),
       departed(unheardOf!, 'XK', null),
       departed(arrived!, 'XK', `${inDays(-1)}T20:00:00.000Z`),

@@ -28,6 +28,7 @@ import { IncidentMarks1780100000000 } from './1780100000000-incident-marks.js';
 import { LoweringsAgreedAnew1781600100100 } from './1781600100100-lowerings-agreed-anew.js';
 import { OutdatedLowerings1781700100000 } from './1781700100000-outdated-lowerings.js';
 import { CountryNamedLater1781700800000 } from './1781700800000-country-named-later.js';
+import { DepartedAhead1781800000200 } from './1781800000200-departed-ahead.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -66,4 +67,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OutdatedLowerings1781700100000,
   SystemOrNot1781700600000,
   CountryNamedLater1781700800000,
+  DepartedAhead1781800000200,
 ];
