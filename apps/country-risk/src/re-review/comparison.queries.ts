@@ -44,6 +44,8 @@ export interface AlikeReturns {
   readonly outcomeDigest: string;
   /** References, separated by spaces. */
   readonly caseRefs: string;
+  /** Reference and revision, separated by a space, of the one whose file is judged for all. */
+  readonly sample: string;
 }
 
 /** Open returns to a country reviewed for an older version than `version`, set together: a row for each way to judge them. */
@@ -58,7 +60,8 @@ export async function alikeReturns(
     `SELECT p.kind, r.scheme, r.signature, r.own_notes AS "ownNotes", CASE WHEN p.is_noted THEN r.window_latest END::text AS "windowLatest",
        CASE WHEN crisis IS NULL OR r.assessed_first IS NULL OR r.assessed_first > crisis THEN false
             WHEN r.assessed_last <= crisis THEN true END AS "isOvertaken",
-       coalesce(r.signature_ends <= $10, false) AS "hasTurned", r.outcome_digest AS "outcomeDigest", string_agg(r.case_ref::text, ' ') AS "caseRefs"
+       coalesce(r.signature_ends <= $10, false) AS "hasTurned", r.outcome_digest AS "outcomeDigest", string_agg(r.case_ref::text, ' ') AS "caseRefs",
+       min(concat(r.case_ref, ' ', r.revision) COLLATE "C") AS sample
      FROM unnest($5::text[], $6::int[], $7::date[], $8::boolean[], $9::boolean[]) AS p (region, kind, crisis_since, is_noted, has_changed)
      JOIN reviewed_return r ON coalesce(r.region, '') = p.region AND r.profile_version > CASE WHEN p.has_changed THEN -1 ELSE $3 END,
        greatest(p.crisis_since, r.route_crisis) AS crisis

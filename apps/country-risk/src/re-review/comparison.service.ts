@@ -12,6 +12,7 @@ import type { Settled, Unsettled } from '../country/settlement.js';
 import { isSignedFor, keyOfAlike, seenOf } from '../review/case-signature.js';
 import { judge } from '../review/made-review.js';
 import type { Verdict } from '../review/made-review.js';
+import type { RevisionOfCase } from '../review/outdated.js';
 import { RenewalService } from '../review/renewal.service.js';
 import type { ReviewCase } from '../review/review-case.js';
 import { VerdictStore } from '../review/verdict.store.js';
@@ -118,10 +119,10 @@ export class ComparisonService {
         return { group, reached, key: keyOf(group, destination, rulebook, today) };
       });
       const unknown = part.filter(({ key }) => key !== null && this.verdicts.outcomeOf(key) === undefined);
-      const inputs = await this.renewals.inputsOf(tx, unknown.map(({ group }) => firstOf(group))); // prettier-ignore
+      const inputs = await this.renewals.inputsOf(tx, unknown.map(({ group }) => sampleOf(group))); // prettier-ignore
       for (const [index, { group, reached, key }] of part.entries()) {
         const by = { destination: reached, rulebook, today };
-        if (key === null || !this.isOutcomeSame(group, key, inputs.get(firstOf(group)), by)) otherwise.push(group.caseRefs);
+        if (key === null || !this.isOutcomeSame(group, key, inputs.get(sampleOf(group).caseRef), by)) otherwise.push(group.caseRefs);
         if (index % GROUPS_A_TURN === GROUPS_A_TURN - 1) await turn();
       }
     }
@@ -147,7 +148,7 @@ function judged(input: string, by: Parameters<typeof judge>[1]): Verdict | null 
   }
 }
 
-const firstOf = ({ caseRefs }: AlikeReturns): string => caseRefs.slice(0, 36);
+const sampleOf = ({ sample }: AlikeReturns): RevisionOfCase => ({ caseRef: sample.slice(0, 36), revision: Number(sample.slice(37)) });
 
 /** null: has to be reviewed by itself. */
 function keyOf(group: AlikeReturns, destination: DestinationReading, rulebook: Rulebook, today: string): string | null {

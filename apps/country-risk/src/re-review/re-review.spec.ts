@@ -4,6 +4,7 @@ import request from 'supertest';
 import { baselineEvidence, until } from '@safeguard/testing';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { holdProfiles } from '../country/settlement.queries.js';
+import { RenewalService } from '../review/renewal.service.js';
 import { ReplayService } from '../review/replay.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
@@ -154,6 +155,37 @@ test('a return that can share no verdict is not taken to come out as before', as
     .get(ComparisonService)
     .compare({ country: 'UY', version, settledVersion: 0, hasTurned: false });
   expect(new Set(leadingThere)).toEqual(new Set([turned.caseRef, signedOtherwise.caseRef]));
+});
+
+test('papers that one return gains during a comparison count for no other that had read like it', async () => {
+  const to = { destinationCountry: 'PY', destinationRegion: 'PY-1' };
+  const alike = Array.from({ length: 2 }, () => onRecord({ ...to, evidence: [] }, { boundByOath: 'unknown' }));
+  await service.submit(alike);
+  await service.settled();
+  const renewals = service.app.get(RenewalService);
+  const inputsOf = renewals.inputsOf.bind(renewals);
+  let revised: string | undefined;
+  renewals.inputsOf = async (tx, cases) => {
+    renewals.inputsOf = inputsOf;
+    revised = cases[0]!.caseRef;
+    await service.submit([onRecord({ ...to, caseRef: revised, revision: 2 })]);
+    await service.reviewOf(revised, ({ revision }) => revision === 2);
+    return inputsOf(tx, cases);
+  };
+  await crisis('PY', null);
+  await until(() => revised !== undefined);
+  const other = alike.find(({ caseRef }) => caseRef !== revised)!;
+  expect(isOpen(await service.reviewOf(other.caseRef, ({ version }) => version === 2), 'SG-20')).toBe(true);
+  await service.settled();
+});
+
+test('a review that her own file does not bear out stands for no signature, and is made again', async () => {
+  const [ready, lacking] = await service.submit([onRecord(), onRecord({ evidence: [] })]);
+  await service.settled();
+  await service.rows('UPDATE reviewed_return SET outcome_digest = $2 WHERE case_ref = $1', [lacking!.caseRef, ready!.outcomeDigest]);
+  expect(await service.ask(lacking!)).toEqual({ stands: false, reasons: ['review-expired'] });
+  const again = await service.reviewOf(lacking!.caseRef, ({ version }) => version === 2);
+  expect(await service.ask(again)).toEqual({ stands: true, reasons: [] });
 });
 
 test('one case that cannot be reviewed holds up no other, and nobody is approved by its old review', async () => {

@@ -13,3 +13,5 @@ export interface Outdated extends Subject {
   /** Of its newest review. */
   readonly routeCrisis: string | null;
 }
+
+export type RevisionOfCase = Pick<Outdated, 'caseRef' | 'revision'>;

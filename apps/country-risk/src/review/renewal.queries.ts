@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Verdict } from './made-review.js';
+import type { RevisionOfCase } from './outdated.js';
 
 /** A review that a case shares with others. */
 export interface SharedReviewRow {
@@ -13,13 +14,12 @@ export interface SharedReviewRow {
   readonly verdict: number;
 }
 
-/** What cases that are reviewed again were made of, by reference. */
-export async function inputsOf(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, string>> {
-  if (caseRefs.length === 0) return new Map();
+/** What revisions were made of, by case. The revision is named: the newest may be another by now than the caller has read. */
+export async function inputsOf(tx: Tx, cases: readonly RevisionOfCase[]): Promise<Map<string, string>> {
+  if (cases.length === 0) return new Map();
   const rows = await tx.query<{ case_ref: string; input: string }[]>(
-    `SELECT r.case_ref, i.input FROM unnest($1::uuid[]) AS asked (case_ref) JOIN reviewed_return r USING (case_ref)
-     JOIN review_input i ON i.case_ref = r.case_ref AND i.revision = r.revision`,
-    [caseRefs],
+    'SELECT case_ref, input FROM unnest($1::uuid[], $2::int[]) AS asked (case_ref, revision) JOIN review_input USING (case_ref, revision)',
+    [cases.map(({ caseRef }) => caseRef), cases.map(({ revision }) => revision)],
   );
   return new Map(rows.map(({ case_ref, input }) => [case_ref, input]));
 }

@@ -7,7 +7,7 @@ import { Clock, newId } from '@safeguard/platform';
 import { JudgementService } from './judgement.service.js';
 import { judge, makeReview, renewed } from './made-review.js';
 import type { Announced, Judgement, MadeReview, Renewed, Verdict } from './made-review.js';
-import type { Outdated, RenewalCause } from './outdated.js';
+import type { Outdated, RenewalCause, RevisionOfCase } from './outdated.js';
 import { endOfShared, isAnnounced, noLaterThanTold, sortOutdated } from './renewal.js';
 import type { Judged, SharedReview } from './renewal.js';
 import { inputsOf, writeShared } from './renewal.queries.js';
@@ -123,16 +123,13 @@ export class RenewalService {
   }
 
   /** What cases were made of, as text by reference; for who compares them without reviewing them. */
-  async inputsOf(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlyMap<string, string>> {
-    return inputsOf(tx, caseRefs);
+  async inputsOf(tx: Tx, cases: readonly RevisionOfCase[]): Promise<ReadonlyMap<string, string>> {
+    return inputsOf(tx, cases);
   }
 
   /** Cases as they are stored; one whose input is not there cannot be reviewed, and stops the batch. */
   private async read(tx: Tx, cases: readonly Outdated[]): Promise<InputOf> {
-    const inputs = await inputsOf(
-      tx,
-      cases.map(({ caseRef }) => caseRef),
-    );
+    const inputs = await inputsOf(tx, cases);
     return ({ caseRef }) => {
       const input = inputs.get(caseRef);
       if (input === undefined) throw new Error(`the input of case ${caseRef} is not stored`);

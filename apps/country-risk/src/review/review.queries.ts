@@ -233,6 +233,11 @@ export async function reopenForReview(tx: Tx, caseRef: string, today: string): P
   );
 }
 
+/** The newest review of a case is relied on no longer, and made again from its own file. */
+export async function expireReview(tx: Tx, caseRef: string, today: string): Promise<void> {
+  await tx.query('UPDATE reviewed_return SET ends_on = $2, due_on = $2 WHERE case_ref = $1', [caseRef, today]);
+}
+
 export async function countOpenReturns(tx: Tx, country: string): Promise<number> {
   const rows = await tx.query<{ returns: number }[]>('SELECT returns FROM open_returns_to($1)', [[country]]);
   return rows[0]?.returns ?? 0;

@@ -9,7 +9,7 @@ import { judge } from './made-review.js';
 import type { Judgement } from './made-review.js';
 import { inputsOf } from './renewal.queries.js';
 import type { ReviewCase } from './review-case.js';
-import { reopenForReview, standingRow } from './review.queries.js';
+import { expireReview, reopenForReview, standingRow } from './review.queries.js';
 import type { RelyingRow } from './review.queries.js';
 import { whyNotStanding } from './standing-answer.js';
 
@@ -30,18 +30,22 @@ export class StandingService {
       const row = await standingRow(tx, question.caseRef, question.reviewId);
       if (row === undefined) return ['review-unknown'];
       const judgement = (await this.judgements.of(tx, [row])).at(row, today);
-      const isOutcomeSame = await this.isOutcomeSame(tx, row, judgement);
+      const isBorneOut = await this.isBorneOut(tx, row, judgement);
+      const isProfileSame = row.profileVersion === judgement.profileVersion && row.routeCrisis === judgement.routeCrisis;
+      const isOutcomeSame = isBorneOut || isProfileSame;
       const why = whyNotStanding(row, question, { isOutcomeSame, rulebookDigest: judgement.rulebook.digest, today });
       if (why.some((reason) => OUTDATED.has(reason))) await reopenForReview(tx, question.caseRef, today);
-      return why;
+      if (why.length > 0 || isBorneOut) return why;
+      // Nothing has changed by which a sweep would find it.
+      await expireReview(tx, question.caseRef, today);
+      return ['review-expired'];
     });
     return Object.assign(new StandingAnswer(), { stands: reasons.length === 0, reasons });
   }
 
-  /** Where the newest review was made for other profiles than are in force, the case is judged here and now: nobody waits for its turn. */
-  private async isOutcomeSame(tx: Tx, row: RelyingRow, judgement: Judgement): Promise<boolean> {
-    if (row.profileVersion === judgement.profileVersion && row.routeCrisis === judgement.routeCrisis) return true;
-    const input = (await inputsOf(tx, [row.caseRef])).get(row.caseRef);
+  /** Her own file is judged here and now: nobody waits for its turn, and nobody leaves on a verdict that was only shared with it. */
+  private async isBorneOut(tx: Tx, row: RelyingRow, judgement: Judgement): Promise<boolean> {
+    const input = (await inputsOf(tx, [row])).get(row.caseRef);
     try {
       return input !== undefined && judge(JSON.parse(input) as ReviewCase, judgement).outcomeDigest === row.newestDigest;
     } catch {
