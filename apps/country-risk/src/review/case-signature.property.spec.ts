@@ -1,5 +1,5 @@
 import { addDays, EVIDENCE_KIND_CODES, FACTS } from '@safeguard/contracts';
-import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
+import type { CodedPerson, EvidenceKind, FactName, Facts } from '@safeguard/contracts';
 import fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
@@ -151,6 +151,50 @@ test('cases with one verdict key come out the same, in every word of the trace, 
   );
   expect(shared).toBeGreaterThan(RUNS / 10);
 }, 900_000);
+
+/** So few that files with other papers, and one file on other days, often get one key. */
+const fewPapers = (kinds: readonly EvidenceKind[]) =>
+  fc.array(
+    fc
+      .tuple(record, fc.constantFrom(...kinds), fc.constantFrom(-20, -5, 1), fc.constantFrom(null, 5, 60))
+      .map(([of, kind, from, days]) => ({ ...of, kind, from, days })),
+    { minLength: 2, maxLength: 4 },
+  );
+
+test('one verdict key means one verdict also with a paper less, a companion more, or on another day', () => {
+  const papers = fc.tuple(record, record).chain(([one, other]) => fewPapers([one.kind, one.kind, other.kind]));
+  fc.assert(
+    fc.property(drawn, papers, fc.constantFrom(null, 0, 9), destination, (of, records, window, at) => {
+      const files = [records, ...records.map((left) => records.filter((each) => each !== left))];
+      const reviews = [
+        caseOf({ ...of, window, records, child: !of.child }),
+        ...files.map((file) => caseOf({ ...of, window, records: file })),
+      ];
+      const verdicts = new Map<string | null, string>();
+      for (const [review, today] of reviews.flatMap((each) => [TODAY, day(1)].map((on) => [each, on] as const))) {
+        const key = verdictKey(signatureOf(review, rulebook, today), at, rulebook, today);
+        const { traceDigest } = judge(review, { destination: at, rulebook, today });
+        if (key !== null && verdicts.has(key)) expect(traceDigest).toBe(verdicts.get(key));
+        verdicts.set(key, traceDigest);
+      }
+    }),
+    { numRuns: RUNS / 8 },
+  );
+}, 900_000);
+
+test('of two notes the one from after a crisis may run out first: the file then has another signature', () => {
+  const note = { kind: 'EV-06', outcome: 'favourable', basis: 'issued', persons: undefined, safeguards: undefined } as const;
+  const review = caseOf({
+    facts: {},
+    records: [
+      { ...note, from: -20, days: null },
+      { ...note, from: -5, days: 5 },
+    ],
+    window: null,
+    child: false,
+  });
+  expect(signatureOf(review, rulebook, day(1)).signature).not.toBe(signatureOf(review, rulebook, TODAY).signature);
+});
 
 test('a signature holds until the day on which the file reads differently by itself', () => {
   let held = 0;

@@ -46,6 +46,9 @@ const NOWHERE: DestinationReading = {
 /** Facts that adverse findings set: a finding waits while its fact does (domain reference 4.2). */
 const SET_BY_FINDINGS = Object.values(ADVERSE_SETS).map(([fact]) => fact);
 
+/** Raised whenever a signature comes to tell more files apart: those that are stored are then shared no longer. */
+const FORMAT = 2;
+
 interface Scheme {
   readonly digest: string;
   /** Facts that some condition looks at, each reduced to what conditions can tell apart. */
@@ -70,7 +73,7 @@ function schemeOf(rulebook: Rulebook): Scheme {
     [...new Set([...atoms.flatMap(({ kind, subject }) => (kind === wanted ? [subject] : [])), ...more])].sort();
   const facts = read('fact', 'isChild', ...SET_BY_FINDINGS).map((name) => ({ name, named: namedValues(name, atoms) }));
   const ofStates = [...rulebook.ofStates].map(([state, { content }]) => [state, content.reading.evidence.validDays]);
-  const digest = shortDigest(canonicalJson([facts, rulebook.content.reading, ofStates]));
+  const digest = shortDigest(canonicalJson([FORMAT, facts, rulebook.content.reading, ofStates]));
   const told = facts.map(({ name, named }) => ({ name, told: toldApart(named) }));
   const scheme = { digest, facts: told, flags: read('flag'), levels: read('level') };
   schemes.set(rulebook, scheme);
@@ -108,8 +111,13 @@ function statesOf(evidence: DatedEvidence, records: readonly EvidenceRecord[], r
   });
 }
 
-/** What of a file tells by how late a crisis, an advisory or a worse dimension its papers are overtaken: the date of the only one, of several all that decides between them. */
-function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rulebook): unknown {
+/** A finding is looked at, and so is in the trace, also when it has been answered. */
+function findingsIn(records: readonly EvidenceRecord[]): string[] {
+  return records.flatMap(({ kind, outcome, safeguards = [] }) => (outcome === 'adverse' ? [[kind, ...safeguards].join(' ')] : [])).sort();
+}
+
+/** What of a file tells by how late a crisis, an advisory or a worse dimension its papers are overtaken: the date of the only one, of several all that decides between them, which changes on the day when the signature `ends`. */
+function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rulebook, ends: string | null): unknown {
   const {
     saysNothingOfLaterCrisis = [],
     saysNothingOfLaterAdvisory = {},
@@ -126,7 +134,7 @@ function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rul
       safeguards.map((safeguard) => within(safeguard, kind)),
     ),
   ].map((papers) =>
-    papers.length > 1 ? [papers, travelWindow?.latest ?? null] : papers.map(({ validFrom, writtenAt = '' }) => validFrom + writtenAt),
+    papers.length > 1 ? [papers, travelWindow?.latest ?? null, ends] : papers.map(({ validFrom, writtenAt = '' }) => validFrom + writtenAt),
   );
 }
 
@@ -153,6 +161,7 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
     .filter(({ kind, outcome, validFrom }) => outcome === 'favourable' && validFrom <= today && falls.includes(kind))
     .map((record) => evidence.madeOn(record))
     .sort();
+  const ends = signatureEnds(evidence, review, today);
   const content = JSON.stringify([
     digest,
     read.map(({ name, told }) => told(facts[name])),
@@ -160,12 +169,13 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
     review.travelWindow === null,
     rulebookFor(rulebook, review.state) === rulebook ? null : review.state,
     statesOf(evidence, review.evidence, rulebook),
-    datesThatCount(review, rulebook),
+    findingsIn(review.evidence),
+    datesThatCount(review, rulebook, ends),
   ]);
   return {
     scheme: digest,
     signature: shortDigest(content),
-    signatureEnds: signatureEnds(evidence, review, today),
+    signatureEnds: ends,
     windowLatest: review.travelWindow?.latest ?? null,
     assessedFirst: assessed[0] ?? null,
     assessedLast: assessed.at(-1) ?? null,
