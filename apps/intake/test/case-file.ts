@@ -418,3 +418,14 @@ export const residual = (...alternatives: Residual['alternatives'] & object): Re
   standingUnasked: 'unanswered',
   standingDeclined: 'adverse',
 });
+
+/** A favourable assessment of the danger (EV-01) by that account, as if it had come with the registration. */
+export async function addAssessment({ acts, outside }: Clients, { returnId }: CaseFile, author: string): Promise<string> {
+  const evidenceId = randomUUID();
+  await outside.query(
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
+     VALUES ($1, $2, 1, 'EV-01', 'favourable', 'issued', 'assessor', $3, current_date, $4)`,
+    [returnId, evidenceId, author, await act(acts, returnId, 'add-evidence')],
+  );
+  return evidenceId;
+}

@@ -17,6 +17,8 @@ import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import {
+  act as recordAct,
+  addAssessment,
   addConfirmation,
   addPaper,
   addPerson,
@@ -559,6 +561,29 @@ test('several at once: each is judged by itself, and a repetition answers the sa
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key })).body).toEqual(resumed.body);
   const twice = [returns[0], returns[0]];
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns: twice })).status).toBe(422);
+});
+
+test('an assessment bars its author from re-confirming as from deciding: until it is taken back', async () => {
+  const file = await suspendedCase();
+  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  const evidenceId = await addAssessment(intake, file, `${intake.issuer.issuers[0]!.issuer}|omar.officer`);
+  expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['assessor-decides'] });
+  await intake.outside.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
+    file.returnId,
+    evidenceId,
+    await recordAct(intake.acts, file.returnId, 'retract-evidence'),
+  ]);
+  expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+});
+
+test('several at once: what the database alone refuses leaves the rest alone', async () => {
+  const files = [await suspendedCase(), await suspendedCase()] as const;
+  for (const { returnId } of files) await addConfirmation(intake.projections, returnId, EIGHT);
+  await intake.outside.query(`ALTER TABLE approval ADD CONSTRAINT approval_cleared CHECK (return_id <> '${files[0].returnId}') NOT VALID`);
+  const returns = files.map(({ caseRef }) => ({ caseRef, revision: 1, ...REASONS }));
+  const { body } = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns });
+  await intake.outside.query('ALTER TABLE approval DROP CONSTRAINT approval_cleared');
+  expect(body).toMatchObject({ returns: [{ problem: { type: '/problems/not-cleared' } }, { outcome: 'reconfirmed' }] });
 });
 
 test('several at once, clicked twice: the slower click answers as the faster did', async () => {

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { answerKey, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { newId, Problem } from '@safeguard/platform';
+import { newId, Problem, problemOf } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';
@@ -74,8 +74,10 @@ export class ReconfirmationService {
     } catch (error) {
       const meanwhile = await answered(); // a double click: the other one was faster
       if (meanwhile !== undefined) return meanwhile;
-      if (!(error instanceof Problem)) throw error;
-      return { outcome: 'refused', caseRef, problem: error.toBody(undefined) };
+      const problem = problemOf(error);
+      // The no of a guard in the database is about this return; a failure is not, and the request is sent again.
+      if (!(error instanceof Problem) && problem.status >= 500) throw error;
+      return { outcome: 'refused', caseRef, problem: problem.toBody(undefined) };
     }
   }
 

@@ -292,6 +292,7 @@ import { UncalledFunctions1781700900100 } from './1781700900100-uncalled-functio
 import { RelativesJudgedAlike1781800000000 } from './1781800000000-relatives-judged-alike.js';
 import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-suspends.js';
 import { OvertakenOutcome1781800000200 } from './1781800000200-overtaken-outcome.js';
+import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-taken-back.js';
 
 /** Intake's schema, oldest first. */
 
@@ -587,6 +588,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RelativesJudgedAlike1781800000000,
   FailedLookSuspends1781800000100,
   OvertakenOutcome1781800000200,
+  AssessmentTakenBack1781800100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
