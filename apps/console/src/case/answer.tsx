@@ -50,6 +50,7 @@ function Turn({ planned }: { readonly planned: PlannedReturn }) {
   const alarm = turn.about === 'danger-reported' || turn.about === 'not-arrived' ? turn.about : undefined;
   // The turn of a return that is over says nothing of a halt, and the danger is not over with it.
   const isDangerUnsaid = OVER.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
+  const isSignerBarred = planned.reasons.includes('separation-of-duties') && !causes.includes('separation-of-duties');
   return (
     <Alert
       color={alarm === undefined && !isDangerUnsaid ? (COLOURS[state] ?? 'gray') : 'red'}
@@ -68,6 +69,7 @@ function Turn({ planned }: { readonly planned: PlannedReturn }) {
           )}
         </Text>
         {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
+        {isSignerBarred && <Text>{causeOf('separation-of-duties')}</Text>}
         {isSafeguard && <Text>{wordingOf(first, 'remedy', turn.sentence)}</Text>}
         {isSafeguard && turn.codes.length > 1 && <Text size="sm">{t('turn.more', { count: turn.codes.length - 1 })}</Text>}
         {causes.length > 0 && <SuspendedBecause causes={causes} />}

@@ -1,10 +1,20 @@
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { AttentionRaised, messageOf, ReturnHandedOver, ReturnRevised, SamePersonAnswer, SamePersonQuestion } from '@safeguard/contracts';
+import {
+  AttentionRaised,
+  messageOf,
+  ReturnHandedOver,
+  ReturnRevised,
+  ReturnSuspended,
+  SamePersonAnswer,
+  SamePersonQuestion,
+} from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { addRequest, addReview, becomes, dayFromNow, OLGA } from '../../test/case-file.js';
+import { addAssessment, addRequest, addReview, becomes, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
+import { DueService } from '../due/due.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -103,6 +113,62 @@ describe('one pair of eyes', () => {
     for (const deputy of [sara, sonja]) await deputise(deputies, deputy);
     await intake.act('sara.senior', deputies, 'decision', APPROVE);
     expect(await intake.act('sonja.senior', deputies, 'second-approval', SECOND)).toMatchObject(refusedAsOnePerson);
+  });
+
+  describe('that turns out after a signature', () => {
+    const ASSESSOR = 'https://accounts.example|assessor';
+    const link = async (...accounts: string[]) => {
+      expect((await intake.post('otto.operator', '/api/accounts/links', { accounts })).status).toBe(201);
+      await intake.app.get(DueService).deriveDue(new Portions());
+    };
+    const standIn = async (file: CaseFile, deputy: string) => {
+      const put = (path: string, body: object) =>
+        intake.send('put', 'olga.officer', `/api/returns/${file.caseRef}/${path}`, body, { revision: 1 });
+      await put('assignment', { officer: await account('selim.senior') });
+      expect((await put('deputy', { deputy, from: '2026-01-01', until: '2026-01-03' })).status).toBe(200);
+    };
+    const decideAnew = async (file: CaseFile) => {
+      await until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
+      expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.reasons).toContain('separation-of-duties');
+      expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
+      expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
+    };
+    afterEach(() => intake.outside.query('DELETE FROM account_person'));
+
+    test('suspends what both accounts signed, says so, and leaves other approvals alone', async () => {
+      const [file, other] = [await proposed(), await proposed()];
+      await intake.act('sonja.senior', file, 'second-approval', SECOND);
+      await intake.act('sara.senior', other, 'second-approval', SECOND);
+      await link(await account('selim.senior'), await account('sonja.senior'));
+      expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
+      expect(await intake.heard(intake.partner, ReturnSuspended, file)).toMatchObject({ causes: ['G-01', 'separation-of-duties'] });
+      await decideAnew(file);
+    });
+
+    test('suspends where issuers say that the deputy of a signer is the assessor', async () => {
+      const [file, deputy] = [await proposed(), await account('sonja.senior')];
+      await addAssessment(intake, file, ASSESSOR);
+      await standIn(file, deputy);
+      await intake.act('sara.senior', file, 'second-approval', SECOND);
+      for (const user of [ASSESSOR, deputy]) {
+        expect(await intake.stateOf(file)).toBe('approved');
+        await becomes(intake.acts, { user });
+        await intake.acts.query(
+          `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) VALUES ($1, 'claim:staff-8', $1, now())`,
+          [user],
+        );
+      }
+      expect(await intake.stateOf(file)).toBe('suspended');
+    });
+
+    test.each(['deputy', 'second account'])('ends a first signature whose %s is the assessor', async (tie) => {
+      const [file, sonja] = [await proposed(), await account('sonja.senior')];
+      await addAssessment(intake, file, sonja);
+      await (tie === 'deputy' ? standIn(file, sonja) : link(await account('selim.senior'), sonja));
+      const { body } = await intake.act('sara.senior', file, 'second-approval', SECOND);
+      expect(body).toMatchObject({ status: 409, obstacles: [{ guard: 'G-01', code: 'separation-of-duties' }] });
+      await decideAnew(file);
+    });
   });
 
   test('two accounts that the operator knows to be one person sign once', async () => {

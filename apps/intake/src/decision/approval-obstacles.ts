@@ -45,6 +45,7 @@ function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date)
       if (hasLapsed(pending, at)) about.push('T-06');
       if (pending.first.outcomeDigest !== standing.review?.outcomeDigest) about.push('outcome-changed');
       if (isHousedElsewhereSince(standing, pending.first)) about.push('housed-elsewhere');
+      if (pending.first.isBarred === true) about.push('separation-of-duties');
     }
   }
   return about.length === 0 ? [] : [{ guard: 'G-01', about: [...new Set(about)] }];

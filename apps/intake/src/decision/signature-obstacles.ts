@@ -65,10 +65,11 @@ export function pendingFirst(standing: CaseStanding): PendingFirst | null {
 /** T-06: it waited for the second too long, and counts no more. */
 export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lapsesAt <= now;
 
-/** The first signature that the second one can be added to now: not lapsed, and given to the outcome and the place to live that stand. */
+/** The first signature that the second one can be added to now: not lapsed or barred, and given to the outcome and the place to live that stand. */
 export function awaitedFirst(standing: CaseStanding, now: Date): PendingFirst | null {
   const pending = pendingFirst(standing);
   if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
+  if (pending.first.isBarred === true) return null;
   // What asked for a second one is gone (a lift was taken back): nobody may give it, so the case is decided anew.
   if (!needsSecondSignature(standing)) return null;
   return pending.first.outcomeDigest === standing.review?.outcomeDigest ? pending : null;

@@ -293,6 +293,7 @@ import { RelativesJudgedAlike1781800000000 } from './1781800000000-relatives-jud
 import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-suspends.js';
 import { OvertakenOutcome1781800000200 } from './1781800000200-overtaken-outcome.js';
 import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-taken-back.js';
+import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-signing.js';
 
 /** Intake's schema, oldest first. */
 
@@ -589,6 +590,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FailedLookSuspends1781800000100,
   OvertakenOutcome1781800000200,
   AssessmentTakenBack1781800100000,
+  BarredAfterSigning1781800100100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -85,6 +85,8 @@ export interface Decision {
   readonly decidedAt: Date;
   readonly outcomeDigest: string | null;
   readonly answered: readonly string[];
+  /** Of a first signature that waits: whoever gave it stands on another side of the case by now. */
+  readonly isBarred?: boolean;
 }
 
 /** The newest approval row. It stands unless suspended; a suspension never ends by itself, a re-confirmation is a new row. */

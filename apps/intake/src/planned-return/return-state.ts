@@ -2,7 +2,7 @@ import type { ReturnState } from '@safeguard/contracts';
 import { clearance, codesOf, standingObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
-import { awaitedFirst } from '../decision/signature-obstacles.js';
+import { awaitedFirst, pendingFirst } from '../decision/signature-obstacles.js';
 import { standingRefusal } from '../decision/standing-refusal.js';
 import { attentionOf } from './attention.js';
 import type { Attention } from './attention.js';
@@ -56,8 +56,11 @@ function travelState(standing: CaseStanding, at: Date): Matched | null {
   return { state: followUp || firstVisitDue(standing, arrival) <= at ? 'in-follow-up' : 'arrived', reasons };
 }
 
-/** T-06: a first signature waits for the second. */
-const awaitedSignature = (standing: CaseStanding, at: Date): string[] => (awaitedFirst(standing, at) === null ? [] : ['T-06']);
+/** T-06: a first signature waits for the second. Where its signer is barred, nothing else would say why it waits no more. */
+function awaitedSignature(standing: CaseStanding, at: Date): string[] {
+  if (pendingFirst(standing)?.first.isBarred === true) return ['separation-of-duties'];
+  return awaitedFirst(standing, at) === null ? [] : ['T-06'];
+}
 
 /** Rows 9 to 12: how a case stands on which no approval was given yet; and what is left to do for one that was suspended. */
 export function openState(standing: CaseStanding, judged: Clearance, at: Date): Matched {
