@@ -1,11 +1,15 @@
+import { recordAudit, SYSTEM } from '@safeguard/persistence';
+import { generateKeyPairSync } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AUDITOR, LogGround } from '../../test/log-ground.js';
+import { AUDITOR, LogGround, ORIGIN } from '../../test/log-ground.js';
 import { includes } from '../merkle/proof.js';
 import { parseCheckpoint } from '../note/checkpoint.js';
-import { parseNote } from '../note/note.js';
+import { endedText } from '../note/ended-entries.js';
+import { parseNote, signText, writeNote } from '../note/note.js';
 import { parseTlogProof } from '../note/tlog-proof.js';
+import { ED25519, verifierKey } from '../note/verifier-key.js';
 import { DatabaseSource } from '../verify/database-source.js';
 import { exportLog } from '../verify/export-log.js';
 import type { Finding, LogSource } from '../verify/log-source.js';
@@ -16,6 +20,8 @@ import { EntryRetention } from './entry-retention.service.js';
 
 const YEAR_MS = 366 * 86_400_000;
 const clock = { now: () => new Date() };
+const { publicKey, privateKey } = generateKeyPairSync('ed25519');
+const OTHER_LOG = verifierKey('safeguard.example/api/audit/gateway', ED25519, publicKey);
 
 describe('entries whose ten years are over', () => {
   let log: LogGround;
@@ -36,7 +42,7 @@ describe('entries whose ten years are over', () => {
 
   const findingsOf = async (source: LogSource): Promise<Finding[]> => {
     const findings: Finding[] = [];
-    await verifyLog(source, { log: log.keys.verifiers, witnesses: [] }, [], (finding) => findings.push(finding));
+    await verifyLog(source, { log: [...log.keys.verifiers, OTHER_LOG], witnesses: [] }, [], (finding) => findings.push(finding));
     await source.close();
     return findings;
   };
@@ -100,5 +106,24 @@ describe('entries whose ten years are over', () => {
     const found = await findings();
     expect(found).toHaveLength(256);
     expect(found[0]).toEqual({ place: 'leaf 512', fault: 'is missing' });
+  });
+
+  const ending = (origin: string, key = OTHER_LOG, signing = privateKey, newest = new Date(0)) => {
+    const text = endedText({ origin, below: 768, newest });
+    return { note: writeNote(text, [signText(text, key, signing)]) };
+  };
+  test.each([
+    ['with a forged signature', () => ending(ORIGIN, log.keys.verifiers[0]), 256],
+    ['of entries that are too young', () => ending(ORIGIN, log.keys.verifiers[0], log.keys.signing, new Date(log.at)), 256],
+    ['copied from another log that is believed', () => ending(OTHER_LOG.name), 256],
+    ['signed by that log', () => ending(ORIGIN), 256],
+    ['of another log that shares its key', () => ending(OTHER_LOG.name, log.keys.verifiers[0], log.keys.signing), 256],
+    ['without a note', () => ({}), 256],
+    ['signed by this log', () => ending(ORIGIN, log.keys.verifiers[0], log.keys.signing), 0],
+  ])('what is missed after an end is written in: %s', async (_, detail, missed) => {
+    const end = { action: 'audit.end', caller: SYSTEM, subject: 'audit-log', detail: detail() };
+    await log.transactions.run(SYSTEM, (tx) => recordAudit(tx, end, clock.now()));
+    await log.sequence();
+    expect(await findings()).toHaveLength(missed);
   });
 });

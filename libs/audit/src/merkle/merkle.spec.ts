@@ -122,6 +122,17 @@ describe('RFC 6962', () => {
     }
   });
 
+  test('nothing is proven of a leaf outside the tree, or of a tree that shrank', () => {
+    const entry = Buffer.from('only');
+    const root = leafHash(entry);
+    for (const index of [-1, 1]) {
+      expect(includes(root, 1, index, entry, [])).toBe(false);
+      expect(() => inclusionRanges(index, 1)).toThrow('not in the tree');
+    }
+    expect(isConsistent({ size: 2, root }, { size: 1, root }, [])).toBe(false);
+    for (const older of [0, 2]) expect(() => consistencyRanges(older, 1)).toThrow('empty or larger');
+  });
+
   test('a proof with one byte changed never holds', async () => {
     const entries = entriesOf(300);
     const read = readerOf(entries);

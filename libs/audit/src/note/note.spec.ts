@@ -63,6 +63,7 @@ describe('signed notes', () => {
     'te\u0001xt\n\n— name AAAAAAAA\n',
     'text\n\n— na me AAAAAAAA\n',
     'text\n\n— name AAAA\n',
+    'text\n\n— name AAAAAAB=\n',
   ])('%j is no note', (text) => {
     expect(parseNote(text)).toBeUndefined();
   });
@@ -102,6 +103,7 @@ describe('cosignatures', () => {
     const later = Buffer.from(parsed.signature);
     later.writeBigUInt64BE(later.readBigUInt64BE(0) + 1n);
     expect(cosignerOf(text, { ...parsed, signature: later }, [witness])).toBeUndefined();
+    expect(cosignerOf(text, { ...parsed, signature: later.subarray(0, 7) }, [witness])).toBeUndefined();
   });
 });
 

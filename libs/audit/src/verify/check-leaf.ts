@@ -22,7 +22,6 @@ export function checkLeaf(index: number, leaf: HeldLeaf | undefined, inTile: Buf
   const [ofBytes, beside, , ofRow] = held;
   const faults: string[] = [];
   if (leaf.row === null) faults.push('was removed; the log holds ' + leaf.bytes.toString('utf8'));
-  if (leaf.row && leaf.entry !== undefined && leaf.row.entry !== leaf.entry) faults.push('is not the entry this leaf was made of');
   if (now !== undefined && ofRow !== undefined && ofBytes !== undefined && !ofRow.equals(ofBytes)) {
     faults.push(ofRow.equals(agreed) ? 'its bytes in the log were changed' : `was changed: ${differences(leaf.bytes, now).join('; ')}`);
   } else if (ofBytes !== undefined && !ofBytes.equals(agreed)) {

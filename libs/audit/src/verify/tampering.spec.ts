@@ -69,23 +69,54 @@ describe('changes made by a superuser', () => {
     );
   }, 600_000);
 
+  const undone = async (tables: readonly string[], change: () => Promise<void>): Promise<void> => {
+    for (const table of tables) await log.outside.query(`CREATE TABLE kept_${table} AS TABLE ${table}`);
+    try {
+      await change();
+    } finally {
+      for (const table of tables)
+        await log.outside.query(
+          `DELETE FROM ${table}; INSERT INTO ${table} OVERRIDING SYSTEM VALUE TABLE kept_${table}; DROP TABLE kept_${table}`,
+        );
+    }
+  };
+
+  test.each([
+    ['is not signed by the log', 'audit_checkpoint', `note = replace(note, E'\\n605\\n', E'\\n604\\n')`],
+    ['the hash kept beside it was changed', 'audit_leaf', 'leaf_hash = sha256(leaf_hash) WHERE leaf_index = 7'],
+    ['its bytes are not those that were hashed', 'audit_leaf', "entry = 'other', audit_entry_id = 777777 WHERE leaf_index = 7"],
+    ['is not in its place', 'audit_leaf', 'entry = (SELECT entry FROM audit_leaf WHERE leaf_index = 9) WHERE leaf_index = 7'],
+    ['is not one of the tree above it', 'audit_tile', 'above = set_byte(above, 0, get_byte(above, 0) # 1)'],
+  ])('it is said: %s', (fault, table, change) =>
+    undone([table], async () => {
+      await log.outside.query(`UPDATE ${table} SET ${change}`);
+      expect((await findingsIn()).map((finding) => finding.fault)).toContainEqual(expect.stringContaining(fault));
+    }),
+  );
+
+  test('every kept checkpoint is compared, also behind two of one size', async () => {
+    const sizes = [0, 100, 100, 200, 255, 255];
+    const found = await findingsIn(sizes.map((size) => ({ origin: log.keys.origin, size, root: Buffer.alloc(32) })));
+    expect(found.map(({ place }) => place)).toEqual(sizes.map((size) => `kept checkpoint of size ${String(size)}`));
+  });
+
   test('whoever rewrites the whole log with its key is betrayed by a checkpoint kept elsewhere', async () => {
     const [{ note } = { note: '' }] = await log.rows<{ note: string }>('SELECT note FROM audit_checkpoint WHERE size = 255');
     const kept = readSigned(note, log.keys.verifiers);
     if (kept === undefined) throw new Error('not signed');
     expect(await findingsIn([kept])).toEqual([]);
-    const copies = ['audit_leaf', 'audit_tile', 'audit_checkpoint', 'audit_cosignature'];
-    for (const table of copies) await log.outside.query(`CREATE TABLE kept_${table} AS TABLE ${table}`);
-    await log.outside.query("UPDATE audit_entry SET actor = 'somebody-else' WHERE audit_entry_id = 7");
-    await log.outside.query('DELETE FROM audit_leaf; DELETE FROM audit_tile; DELETE FROM audit_checkpoint; DELETE FROM audit_cosignature');
-    await log.outside.query('INSERT INTO audit_pending SELECT audit_entry_id FROM audit_entry');
-    await log.sequence();
-    expect(await findingsIn()).toEqual([]);
-    expect(await findingsIn([kept])).toEqual([
-      { place: 'kept checkpoint of size 255', fault: 'the log had another root then: what came before was changed' },
-    ]);
-    await log.outside.query("UPDATE audit_entry SET actor = 'issuer|olga' WHERE audit_entry_id = 7");
-    for (const table of copies) await log.outside.query(`DELETE FROM ${table}; INSERT INTO ${table} TABLE kept_${table}`);
+    await undone(['audit_entry', 'audit_leaf', 'audit_tile', 'audit_checkpoint', 'audit_cosignature'], async () => {
+      await log.outside.query("UPDATE audit_entry SET actor = 'somebody-else' WHERE audit_entry_id = 7");
+      await log.outside.query(
+        'DELETE FROM audit_leaf; DELETE FROM audit_tile; DELETE FROM audit_checkpoint; DELETE FROM audit_cosignature',
+      );
+      await log.outside.query('INSERT INTO audit_pending SELECT audit_entry_id FROM audit_entry');
+      await log.sequence();
+      expect(await findingsIn()).toEqual([]);
+      expect(await findingsIn([kept])).toEqual([
+        { place: 'kept checkpoint of size 255', fault: 'the log had another root then: what came before was changed' },
+      ]);
+    });
     expect(await findingsIn([kept])).toEqual([]);
   });
 

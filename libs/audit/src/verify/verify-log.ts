@@ -28,7 +28,7 @@ export interface Verified {
 }
 
 /** What says up to where entries ended; undefined where somebody garbled it. */
-function readAuditEnd(text: string): { readonly recordedAt: string; readonly detail: { readonly note: string } } | undefined {
+function readAuditEnd(text: string): { readonly recordedAt: string; readonly detail?: { readonly note?: unknown } | null } | undefined {
   try {
     return JSON.parse(text) as ReturnType<typeof readAuditEnd>;
   } catch {
@@ -64,6 +64,7 @@ class Walk {
   /** Leaves that are not there from the first on, and those of which the log says that their ten years were over. */
   private missingBelow = 0;
   private endedBelow = 0;
+  private origin: string | undefined;
   private wrongSince: number | undefined;
   private before: { readonly entry: number; readonly index: number } | undefined;
 
@@ -78,6 +79,7 @@ class Walk {
 
   async run(): Promise<{ size: number; checkpoints: number }> {
     let [number, agreed, previous] = [0, 0, 0];
+    await this.compareKept();
     for await (const held of this.source.checkpoints()) {
       number += 1;
       const { signed, faults, cosigners } = checkCheckpoint(held, number, this.keys);
@@ -90,6 +92,7 @@ class Walk {
       const size = signed?.size ?? held.size;
       if (size < previous || !Number.isSafeInteger(size)) continue;
       previous = size;
+      this.origin = signed?.origin ?? this.origin;
       this.before = undefined;
       await this.growTo(size, held.number !== undefined);
       if (signed === undefined) continue;
@@ -99,7 +102,6 @@ class Walk {
         this.wrongSince = agreed;
         this.report({ place, fault: `its root is not that of the entries: one of the leaves ${String(agreed)} to ${String(size - 1)}, or their order, was changed` }); // prettier-ignore
       }
-      await this.compareKept(size);
     }
     for (let index = this.endedBelow; index < this.missingBelow; index += 1)
       this.report({ place: `leaf ${String(index)}`, fault: 'is missing' });
@@ -109,16 +111,16 @@ class Walk {
     return { size: previous, checkpoints: number };
   }
 
-  /** Kept ones below `size` were compared on the way. */
-  private async compareKept(size: number): Promise<void> {
-    while (this.waiting[0] !== undefined && this.waiting[0].size <= size) {
-      const kept = this.waiting.shift() as Checkpoint;
-      if (kept.size === size && !(await this.frontier.root()).equals(kept.root)) this.reportKept(kept);
+  /** All that are of the tree as it is now: a quiet log gives the same checkpoint day after day. */
+  private async compareKept(): Promise<void> {
+    while (this.waiting[0]?.size === this.frontier.size) {
+      const { size, root } = this.waiting.shift() as Checkpoint;
+      if (!(await this.frontier.root()).equals(root))
+        this.report({
+          place: `kept checkpoint of size ${String(size)}`,
+          fault: 'the log had another root then: what came before was changed',
+        });
     }
-  }
-
-  private reportKept({ size }: Checkpoint): void {
-    this.report({ place: `kept checkpoint of size ${String(size)}`, fault: 'the log had another root then: what came before was changed' });
   }
 
   private async growTo(size: number, isOneBatch: boolean): Promise<void> {
@@ -134,11 +136,7 @@ class Walk {
       this.checkTime(index, leaf);
       if (isOneBatch) this.checkOrder(index, leaf);
       for (const tile of this.frontier.append([hash ?? Buffer.alloc(32)])) await this.compareTile(tile);
-      const next = this.waiting[0];
-      if (next?.size === this.frontier.size && next.size < size) {
-        this.waiting.shift();
-        if (!(await this.frontier.root()).equals(next.root)) this.reportKept(next);
-      }
+      await this.compareKept();
     }
   }
 
@@ -146,10 +144,13 @@ class Walk {
     const text = leaf?.bytes.toString('utf8') ?? '';
     if (!text.includes('"action":"audit.end"')) return;
     const end = readAuditEnd(text);
-    if (end === undefined) return; // changed: its hash has been reported, and what follows is still looked at
-    const { recordedAt, detail } = end;
-    const ended = readEnded(detail.note, this.keys.log);
-    if (ended !== undefined && ended.newest < keptSince(new Date(recordedAt))) this.endedBelow = Math.max(this.endedBelow, ended.below);
+    // Whatever somebody wrote in or garbled, what follows is still looked at.
+    if (typeof end?.detail?.note !== 'string') return;
+    // Of several logs that are watched together none ends the entries of another.
+    const itsKeys = this.keys.log.filter(({ name }) => name === this.origin);
+    const ended = readEnded(end.detail.note, itsKeys);
+    if (ended === undefined || ended.origin !== this.origin) return;
+    if (ended.newest < keptSince(new Date(end.recordedAt))) this.endedBelow = Math.max(this.endedBelow, ended.below);
   }
 
   /** Further than the checkpoint at hand: with one a second there may be thousands of them in a step. */
