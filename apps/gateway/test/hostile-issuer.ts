@@ -86,7 +86,7 @@ export class HostileIssuer {
     };
   }
 
-  sign(claims: JWTPayload, signature?: Lie['signature']): Promise<string> {
+  sign(claims: JWTPayload, signature?: Lie['signature'], header: object = {}): Promise<string> {
     const token = new SignJWT(claims);
     switch (signature) {
       case 'none':
@@ -98,7 +98,7 @@ export class HostileIssuer {
       case 'unknown-key':
         return token.setProtectedHeader({ alg: ALGORITHM, kid: 'other' }).sign(this.keys.own);
       case undefined:
-        return token.setProtectedHeader({ alg: ALGORITHM, kid: this.kid }).sign(this.keys.own);
+        return token.setProtectedHeader({ alg: ALGORITHM, kid: this.kid, ...header }).sign(this.keys.own);
       default:
         return signature satisfies never;
     }

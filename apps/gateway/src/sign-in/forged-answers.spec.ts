@@ -97,6 +97,11 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(await typeOf(response)).toBe('403 /problems/sign-in-refused');
   });
 
+  test('an issuer that turns its person away begins none', async () => {
+    const response = await comeBack(new Browser(), undefined, { error: 'access_denied' });
+    expect(await response.json()).toMatchObject({ status: 403, reason: 'not-confirmed' });
+  });
+
   test('step-up: who signed in twenty minutes ago decides nothing until the issuer says that they did so now', async () => {
     const stale = { id: { auth_time: A_WHILE_AGO }, access: { auth_time: A_WHILE_AGO } };
     const browser = new Browser();
@@ -173,14 +178,56 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(await typeOf(await browser.open(`${world.address}/api/returns`))).toBe('401 /problems/session-ended');
   });
 
+  const logOut = async (claims: object, header?: object, signature?: Lie['signature']): Promise<number> => {
+    const events = { 'http://schemas.openid.net/event/backchannel-logout': {} };
+    const honest = { iss: hostile.address, aud: 'safeguard-gateway', sub: 'olga', jti: 'j', iat: Math.floor(Date.now() / 1_000), events };
+    const body = new URLSearchParams({ logout_token: await hostile.sign({ ...honest, ...claims }, signature, header) });
+    return (await fetch(`${world.address}/auth/back-channel-logout/hostile`, { method: 'POST', body })).status;
+  };
+  const statusOf = async (browser: Browser): Promise<number> => (await browser.open(`${world.address}/auth/me`)).status;
+
+  test.each<[string, Parameters<typeof logOut>]>([
+    ['no event', [{ events: undefined }]],
+    ['another event', [{ events: { other: {} } }]],
+    ['a nonce', [{ nonce: 'n' }]],
+    ['no subject', [{ sub: undefined }]],
+    ['another client', [{ aud: 'somebody-else' }]],
+    ['the type of an access token', [{}, { typ: 'at+jwt' }]],
+    ['a type that is no text', [{}, { typ: 1 }]],
+    ['a foreign signature', [{}, {}, 'foreign-key']],
+  ])('a logout with %s ends no session', async (_, token) => {
+    const browser = new Browser();
+    await comeBack(browser);
+    expect([await logOut(...token), await statusOf(browser)]).toEqual([400, 200]);
+  });
+
+  test.each(['JWT', 'logout+jwt', 'application/logout+jwt'])('a logout of type %s ends the session', async (typ) => {
+    const browser = new Browser();
+    await comeBack(browser);
+    expect([await statusOf(browser), await logOut({}, { typ }), await statusOf(browser)]).toEqual([200, 200, 401]);
+  });
+
+  test.each([
+    ['is refused', 'another', {}],
+    ['is for another person', 'r', { sub: 'sara' }],
+    ['gives a token that services refuse', 'r', { organisation: 'authority-south' }],
+  ])('a renewal that %s ends the session for good, though its token still serves', async (_, refreshToken, access) => {
+    hostile.refreshToken = 'r';
+    const browser = new Browser();
+    await comeBack(browser);
+    const copy = new Browser();
+    for (const cookie of browser.cookies(world.address)) copy.cookies(world.address).set(...cookie);
+    world.clock.advance({ minutes: 9 });
+    hostile.away = ['/token'];
+    expect(await statusOf(copy)).toBe(200);
+    Object.assign(hostile, { away: [], refreshToken, lie: { access } });
+    expect(await statusOf(browser)).toBe(401);
+    Object.assign(hostile, { refreshToken: 'r', lie: {} });
+    expect(await statusOf(copy)).toBe(401);
+  });
+
   test('a logout counts though the issuer’s clock is ahead, or its key is new', async () => {
-    const tell = async (aheadSeconds: number): Promise<number> => {
-      const events = { 'http://schemas.openid.net/event/backchannel-logout': {} };
-      const iat = Math.floor(Date.now() / 1_000) + aheadSeconds;
-      const token = await hostile.sign({ iss: hostile.address, aud: 'safeguard-gateway', sub: 'olga', jti: 'j', iat, events });
-      const body = new URLSearchParams({ logout_token: token });
-      return (await fetch(`${world.address}/auth/back-channel-logout/hostile`, { method: 'POST', body })).status;
-    };
+    const tell = (aheadSeconds: number): Promise<number> => logOut({ iat: Math.floor(Date.now() / 1_000) + aheadSeconds });
     expect([await tell(30), await tell(600)]).toEqual([200, 400]);
     hostile.kid = 'next';
     expect(await tell(0)).toBe(200);
@@ -210,8 +257,8 @@ describe('answers of an issuer that are not what they should be', () => {
     world.clock.advance({ minutes: 11 });
     hostile.kid = 'next';
     hostile.away = ['/jwks'];
-    expect((await browser.open(`${world.address}/auth/me`)).status).toBe(503);
+    expect(await statusOf(browser)).toBe(503);
     hostile.away = [];
-    expect((await browser.open(`${world.address}/auth/me`)).status).toBe(200);
+    expect(await statusOf(browser)).toBe(200);
   });
 });

@@ -12,8 +12,8 @@ const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
 const MAX_AGE = '5m';
 /** Wider than for access tokens: a refusal is final, and leaves a session open. */
 const CLOCK_TOLERANCE_S = 60;
-/** Issuers may leave the type out, or name the general one; a token of another type is none for us. */
-const TYPES = new Set([undefined, 'jwt', 'logout+jwt']);
+/** Issuers may leave the type out, or name the general one; a token of another type is none for us. The prefix: RFC 7515, 4.1.9. */
+const TYPE = /^(?:application\/)?(?:logout\+)?jwt$/i;
 
 /** Reads logout tokens as OpenID Connect Back-Channel Logout 1.0, 2.6 asks for it. */
 @Injectable()
@@ -37,7 +37,7 @@ export class LogoutTokens {
     const { events, nonce, sid, sub } = claims;
     const isLogout = typeof events === 'object' && events !== null && Object.hasOwn(events, EVENT);
     // With a nonce it would be an id token, which browsers get to see.
-    if (!isLogout || nonce !== undefined || !TYPES.has(type?.toLowerCase())) throw logoutRefused();
+    if (!isLogout || nonce !== undefined || !TYPE.test(type ?? 'jwt')) throw logoutRefused();
     if (typeof sid === 'string') return { sid };
     if (typeof sub === 'string') return { sub };
     throw logoutRefused();
