@@ -4,7 +4,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { IssuerWorld } from '../../test/issuer-world.js';
-import type { Tokens } from '../../test/issuer-world.js';
+import type { Answer, Tokens } from '../../test/issuer-world.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { InvitationMail } from './invitation-mail.client.js';
 
@@ -115,6 +115,18 @@ describe('an invitation', () => {
     await says(late, 'It has expired.');
   });
 
+  test('is not withdrawn twice, nor once it is used: that shows no lawyer out', async () => {
+    const revoke = ({ body }: Pick<Answer, 'body'>) =>
+      world.ask('sara.senior', 'POST', `/api/invitations/${String(body['invitationId'])}/revocation`);
+    const [used, unused] = [await world.invite(LAWYER, 'olga.officer'), await world.invite(LAWYER, 'olga.officer')];
+    await world.accept(used.link);
+    world.asked.length = 0;
+    expect((await revoke(used)).body).toMatchObject({ type: '/problems/invitation-over', state: 'accepted' });
+    expect(world.asked).toEqual([]);
+    expect((await revoke(unused)).status).toBe(200);
+    expect((await revoke(unused)).body).toMatchObject({ type: '/problems/invitation-over', state: 'revoked' });
+  });
+
   test('two who open one link at the same moment become one account', async () => {
     const link = await world.link();
     const before = await accounts();
@@ -163,6 +175,31 @@ describe('an invitation', () => {
     expect((await world.open(link)).status).toBe(410);
     expect((await world.ask(OTTO, 'POST', release, { email: email.toUpperCase() })).body).toMatchObject({ state: 'open' });
     expect((await world.accept(link)).page.status).toBe(200);
+  });
+
+  test('nor does a second account confirm whose token names the same person', async () => {
+    const OIDC_ISSUERS = JSON.stringify([{ ...world.directory.issuers[0], claims: { person: 'name' } }]);
+    await world.issuer.restart({ ...world.settings, OIDC_ISSUERS });
+    const dto = { ...COLLEAGUE, roles: ['partner-coordinator'] };
+    const { body } = await world.ask({ ...OTTO, sub: 'first', name: 'Otto' }, 'POST', '/api/invitations', dto);
+    const release = (name: string) =>
+      world.ask({ ...OTTO, name }, 'POST', `/api/invitations/${String(body['invitationId'])}/release`, { email: EMAIL });
+    const answers = [await release('Otto'), await release('Oda')];
+    await world.issuer.restart(world.settings);
+    expect(answers).toMatchObject([{ body: { refusal: 'second-operator' } }, { body: { state: 'open' } }]);
+  });
+
+  test('of a partner’s own people only a coordinator ends what operators began, though others see the rows', async () => {
+    const organisation = 'ngo-new';
+    const { body, link, email } = await world.invite({ roles: ['partner-coordinator'], organisation }, 'otto.operator');
+    const invitation = `/api/invitations/${String(body['invitationId'])}`;
+    const statusAs = async (role: string, path: string) =>
+      (await world.ask({ sub: role, organisation, roles: [role] }, 'POST', path)).status;
+    expect(await statusAs('officer', `${invitation}/revocation`)).toBe(404);
+    await world.ask(OTTO, 'POST', `${invitation}/release`, { email });
+    await world.accept(link);
+    const end = `/api/accounts/${String(body['userId']).replace(/.*\|/, '')}/end`;
+    expect([await statusAs('officer', end), await statusAs('partner-coordinator', end)]).toEqual([404, 200]);
   });
 
   test('the link reaches the invited alone: whoever invites never has it, and a repetition writes to nobody twice', async () => {
@@ -330,6 +367,19 @@ describe('an invitation', () => {
     );
     expect(look).toMatchObject({ actor: expect.stringContaining('otto.operator'), detail: { purpose: 'oversight' } });
   });
+
+  test.each(['accounts', 'invitations'])(
+    'the second page of %s goes on where the first ends, and shows no more than the list',
+    async (list) => {
+      for (let made = 0; made < 2; made += 1) await world.accept(await world.link());
+      for (const by of ['carla.coordinator', 'otto.operator'] as const) {
+        const page = async (query: string) => (await world.ask(by, 'GET', `/api/${list}?${query}`)).body;
+        const first = await page('limit=1');
+        const rest = await page(`limit=200&cursor=${String(first['next'])}`);
+        expect({ ...rest, items: [first['items'], rest['items']].flat() }).toEqual(await page('limit=200'));
+      }
+    },
+  );
 
   test('a stolen database names nobody and lets nobody in', async () => {
     const link = await world.link();

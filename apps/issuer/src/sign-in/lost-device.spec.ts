@@ -19,10 +19,11 @@ describe('whoever has a lost device', () => {
     [lost, recovery] = [device, page.codes[0] ?? ''];
   });
 
-  async function setUpAnew(): Promise<SoftwareAuthenticator> {
+  async function recoveryLink(): Promise<string> {
     const sent = await new Browser().open(`${world.issuer.address}/recovery`, { method: 'POST', body: new URLSearchParams({ recovery }) });
-    return (await world.accept(new URL(sent.headers.get('location') ?? '', world.issuer.address).href)).device;
+    return new URL(sent.headers.get('location') ?? '', world.issuer.address).href;
   }
+  const setUpAnew = async (): Promise<SoftwareAuthenticator> => (await world.accept(await recoveryLink())).device;
   const isAskedToSignIn = async (browser: Browser): Promise<boolean> => (await world.beginSignIn(browser)).page.status === 200;
   const listStatusOf = async ({ access_token: token }: Tokens): Promise<number> =>
     (await fetch(`${world.issuer.address}/api/accounts`, { headers: { authorization: `Bearer ${token}` } })).status;
@@ -79,6 +80,22 @@ describe('whoever has a lost device', () => {
     greet();
     expect((await answer).status).toBe(401);
     expect((await world.open(/\S+\/invitation\/\S+/.exec(await world.mail.textTo(email))?.[0] ?? '')).status).toBe(410);
+  });
+
+  test('sets up no account anew that has ended, not even by a link made in the moment of its end', async () => {
+    const { sub } = decodeJwt(((await world.signInWith(lost)) as Tokens).access_token);
+    const link = await recoveryLink();
+    await world.ask('carla.coordinator', 'POST', `/api/accounts/${String(sub)}/end`);
+    expect((await world.open(link)).status).toBe(410);
+    await world.rows('UPDATE invitation SET revoked_at = NULL, revoked_by = NULL WHERE account_id = $1', [sub]);
+    expect((await world.accept(link)).page).toMatchObject({ status: 403, codes: [] });
+  });
+
+  test('cannot withdraw the link by which its person sets up anew', async () => {
+    const link = await recoveryLink();
+    const [row] = await world.rows('SELECT invitation_id AS id FROM invitation WHERE renews ORDER BY 1 DESC LIMIT 1');
+    expect((await world.ask('carla.coordinator', 'POST', `/api/invitations/${String(row?.['id'])}/revocation`)).status).toBe(404);
+    expect((await world.open(link)).status).toBe(200);
   });
 
   test('is asked to sign in eight hours after the last proof, however often he has shown the session', async () => {

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Secret, TOTP } from 'otpauth';
+import supertest from 'supertest';
 import { IssuerWorld, Page } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
 
@@ -170,15 +171,23 @@ describe('signing in at our own issuer', () => {
     const { page } = await world.beginSignIn(browser);
     const { options, ceremony } = page.question;
     const fields = { ceremony, answer: device.signIn(options, world.issuer.address) };
+    const cookie = [...browser.cookies(page.url)].map((pair) => pair.join('=')).join('; ');
+    // Not by fetch, which says that a script sends it, and is refused for that.
+    const submit = (headers: object) =>
+      supertest(page.url)
+        .post('')
+        .set({ cookie, 'sec-fetch-mode': 'navigate', ...headers })
+        .type('form')
+        .send(fields);
     for (const headers of [
       { origin: 'http://evil.example' },
       { origin: 'null' },
       { 'sec-fetch-site': 'cross-site' },
       { 'sec-fetch-site': 'same-site' },
     ])
-      expect((await world.send(page.url, fields, browser, headers)).status).toBe(403);
+      expect((await submit(headers)).status).toBe(403);
     expect((await world.send(page.url, fields, new Browser())).status).toBe(400);
-    const own = await world.send(page.url, fields, browser, { origin: world.issuer.address, 'sec-fetch-site': 'same-origin' });
+    const own = await submit({ origin: world.issuer.address, 'sec-fetch-site': 'same-origin' });
     expect(own.status).toBe(303);
   });
 
