@@ -22,7 +22,7 @@ beforeAll(async () => {
     amqpUrl: vhost.url,
     databaseUrl: database.ownerUrl,
     controllers: [CountryRiskConsumer],
-    tuning: { handleWithinMs: 4_000 },
+    tuning: { handleWithinMs: 4_000, holdMs: 500 },
     consuming: true,
   });
   db = new pg.Pool({ connectionString: database.superUrl });
@@ -247,6 +247,17 @@ test('a database that is away makes the lane wait: nothing is counted, nothing i
   expect(attempts).toEqual([1, 1, 1, 1, 1]);
   await settled();
   expect(await probe.depth('country-risk.retry.60ms')).toBe(0);
+});
+
+test('a message that waited too long for the database goes back to its queue, and that is no attempt', async () => {
+  const deliveries = new Set<Received<ReturnSubmitted>>();
+  risk.script.events = (batch) => {
+    for (const received of batch) deliveries.add(received);
+    if (deliveries.size < 2) throw Object.assign(new Error('pg'), { code: '57P03' });
+  };
+  const id = await probe.sendEvent(submitted(), { headers: { 'x-safeguard-attempt': 4 } });
+  await until(() => deliveries.size === 2);
+  for (const received of deliveries) expect(received).toMatchObject({ id, attempt: 5 });
 });
 
 test.each(['57P01', '57P03', '08006', '53300', '40P01'])(

@@ -158,9 +158,19 @@ test('an invalid question is refused before it leaves, and again where it arrive
     at: new Date(),
     trace,
   });
-  await probe.send('', 'country-risk.requests', Buffer.from(JSON.stringify(bad)), { replyTo: queue, correlationId: '1', headers });
-  await until(() => answers.length === 1);
-  expect(answers[0]).toContain('revision must be an integer');
+  const newer = { 'cloudEvents:dataschema': `urn:safeguard:message:${RiskReviewStandingQuestion.type}:99` };
+  for (const [text, changed, refusal] of [
+    [JSON.stringify(bad), {}, 'revision must be an integer'],
+    ['{', {}, 'not JSON'],
+    [JSON.stringify(question()), newer, 'not understood here'],
+  ] as const) {
+    await probe.send('', 'country-risk.requests', Buffer.from(text), {
+      replyTo: queue,
+      correlationId: '1',
+      headers: { ...headers, ...changed },
+    });
+    expect(await until(() => answers.shift())).toContain(refusal);
+  }
   expect(called).toBe(false);
 });
 

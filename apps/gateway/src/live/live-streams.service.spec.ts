@@ -12,6 +12,7 @@ import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { DataSource } from 'typeorm';
 import type { QueryRunner } from 'typeorm';
+import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { sessionStore } from '../../test/session-store.js';
 import type { SessionStore } from '../../test/session-store.js';
 import { GatewayConfig } from '../gateway.config.js';
@@ -134,6 +135,17 @@ describe('live streams', () => {
     await gateway.close();
     await publisher.close();
     await Promise.all([vhost.remove(), database.drop(), sessions.remove(), issuer.close()]);
+  });
+
+  test('an event of an unknown version or shape is told to nobody, and the next one is', async () => {
+    const [watcher, probe] = await Promise.all([watch('olga.officer'), Probe.open(vhost.url)]);
+    const next = alert('officer');
+    await probe.sendEvent(alert('officer'), { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:alert.raised:99' } });
+    await probe.sendEvent(Object.assign(alert('officer'), { caseRef: 'Maria Example' }));
+    await probe.sendEvent(next);
+    await probe.close();
+    await until(() => watcher.text.includes(next.alertId));
+    expect(watcher.kinds).toEqual(['resync', 'alert.raised']);
   });
 
   test('everybody hears what is for them and nothing else', async () => {
