@@ -214,9 +214,16 @@ describe('everybody around an officer, in the console', () => {
     const left = new Date(mesh.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
     const desk = await consoles.at('olga.officer', `/returns/${client}`);
     await desk.getByLabel('What happened?').selectOption('outside');
-    await desk.getByLabel('When did the person leave?').fill(left);
+    const hour = desk.getByLabel('When did the person leave?');
+    const longAgo = desk.getByRole('checkbox', { name: 'The date is right' });
+    await hour.fill('2024-01-02T10:00');
+    await longAgo.check();
+    await hour.fill('2025-01-02T10:00');
     await desk.getByLabel('Time zone of departure').last().selectOption('Africa/Abidjan');
     await desk.getByLabel('Say what happened, and why').fill('The police put her on a plane.');
+    await desk.getByRole('button', { name: 'Record it' }).click();
+    expect(await longAgo.and(desk.locator(':invalid:focus')).count()).toBe(1);
+    await hour.fill(left);
     await desk.getByRole('button', { name: 'Record it' }).click();
     const awaited = 'SELECT departed_at AS at FROM arrival WHERE case_ref = $1 AND state = $2';
     const arrival = (state: string) =>

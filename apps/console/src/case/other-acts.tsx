@@ -1,4 +1,4 @@
-import { Alert, Button, Group, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -27,6 +27,8 @@ const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representati
 
 const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
 const LATEST = 50;
+const DAY_MS = 86_400_000;
+const LONG_AGO_DAYS = 7;
 /** Where a refusal says that the words are not right. */
 const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation', untraceable: '#/explanation' };
 
@@ -82,6 +84,17 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
       {chosen?.organisation === authority && isNo(chosen) && <Alert color="yellow">{t('other.no-taken-back')}</Alert>}
     </>
   );
+}
+
+/** A removal is never refused for its age, but shelter and the search for her count from it: a wrong year or month would end both at once. */
+function LongAgo({ local }: { readonly local: string }) {
+  const { t } = useTranslation('case');
+  const format = useFormat();
+  const [now] = useState(Date.now);
+  const days = Math.floor((now - Date.parse(local)) / DAY_MS);
+  if (Number.isNaN(days) || days < LONG_AGO_DAYS) return null;
+  const label = t('other.long-ago', { day: format.dayInWords(local), days: format.number(days) });
+  return <Checkbox key={local} required label={label} />;
 }
 
 function More({ act, planned, details, tell }: MoreProps) {
@@ -204,7 +217,9 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
               pointer={POINTERS[chosen] ?? '#/reasons'}
               send={(text) => send(chosen, text, details)}
               onDone={end}
-            />
+            >
+              {chosen === 'outside' && <LongAgo local={details.leftLocal} />}
+            </TextForm>
             <Button variant="subtle" w="fit-content" onClick={end}>
               {t('cancel')}
             </Button>

@@ -1,5 +1,6 @@
 import { Button, Group, Stack, Textarea } from '@mantine/core';
 import { useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fieldError } from '../refusals/refusal.js';
 import { useKept } from './kept.js';
@@ -16,10 +17,12 @@ interface Props {
   readonly minLength?: number;
   readonly send: (text: string) => Promise<unknown>;
   readonly onDone?: () => void;
+  /** Fields that must be valid before anything is sent. */
+  readonly children?: ReactNode;
 }
 
 /** Many acts ask for nothing but words: why, on what grounds. They stay until the server has them. */
-export function TextForm({ name, label, description, action, pointer = '#/reasons', minLength = 20, send, onDone }: Props) {
+export function TextForm({ name, label, description, action, pointer = '#/reasons', minLength = 20, send, onDone, children }: Props) {
   const { t } = useTranslation();
   const [text, keep, forget] = useKept(name, '');
   const [error, setError] = useState<unknown>();
@@ -59,6 +62,7 @@ export function TextForm({ name, label, description, action, pointer = '#/reason
           error={isTooShort ? t('form.too-short', { count: minLength }) : fieldError(error, pointer)}
           onChange={(event) => keep(event.currentTarget.value)}
         />
+        {children}
         {error !== undefined && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={isSending}>
