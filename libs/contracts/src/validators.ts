@@ -71,5 +71,8 @@ function isResidual(value: unknown): boolean {
 
 export const IsResidual = decorator('isResidual', isResidual, (args) => `${args.property} must name services and both standings`);
 
-/** ISO 8601 also knows weeks, days of the year and times of no zone: JavaScript reads the first two as no time, the last in the server's zone. */
-export const DAY_TIME_AND_OFFSET = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:?\d\d)$/;
+/**
+ * ISO 8601 also knows weeks, days of the year and times of no zone: JavaScript reads the first two as no time, the last in the server's zone.
+ * The years are those of `isDay`, the offsets those that PostgreSQL takes.
+ */
+export const DAY_TIME_AND_OFFSET = /^(19|20|21)\d\d-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-](0\d|1[0-5]):?\d\d)$/;

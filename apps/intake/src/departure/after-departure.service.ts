@@ -11,7 +11,7 @@ import type { CaseStanding, LiveDeparture } from '../planned-return/case-standin
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
 import { departureCutShort, isDivertedSince } from './departure.queries.js';
-import { departedAnnouncement, refuseTooLong } from './departure.service.js';
+import { departedAnnouncement, refuseImpossibleArrival } from './departure.service.js';
 import { familyAdults } from './family.js';
 import { requireFamily, requireGuardianHeard } from './family.service.js';
 
@@ -62,11 +62,8 @@ export class AfterDepartureService {
     return this.cases.perform(caller, { caseRef, right: 'return.depart' }, async (tx, standing, now) => {
       const departure = travelling(standing);
       const scheduledArrivalAt = new Date(dto.scheduledArrivalAt);
-      if (scheduledArrivalAt <= departure.departedAt) {
-        throw new FieldProblems([{ pointer: '#/scheduledArrivalAt', rule: 'after-departure', detail: 'must lie after the departure' }]);
-      }
       // From where and when the person goes on: a long way round begins anew.
-      refuseTooLong(dto.happenedAt === undefined ? now : new Date(dto.happenedAt), scheduledArrivalAt);
+      refuseImpossibleArrival(scheduledArrivalAt, departure.departedAt, dto.happenedAt === undefined ? now : new Date(dto.happenedAt));
       const recorded = await this.acts.record(tx, standing, {
         kind: 'divert',
         caller,

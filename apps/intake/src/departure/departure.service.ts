@@ -125,7 +125,7 @@ export class DepartureService {
       const { by, knownThrough, account } = dto;
       const departedAt = dto.happenedAt === undefined ? now : new Date(dto.happenedAt);
       const scheduledArrivalAt = dto.scheduledArrivalAt === undefined ? null : new Date(dto.scheduledArrivalAt);
-      refuseTooLong(departedAt, scheduledArrivalAt);
+      if (scheduledArrivalAt !== null) refuseImpossibleArrival(scheduledArrivalAt, departedAt);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'depart-outside',
         caller,
@@ -278,8 +278,9 @@ function removalAlerts(standing: CaseStanding, subject: string, at: Date): objec
   ];
 }
 
-export function refuseTooLong(leftAt: Date, scheduledArrivalAt: Date | null): void {
-  const problem = scheduledArrivalAt === null ? null : journeyTooLong(leftAt, scheduledArrivalAt);
+export function refuseImpossibleArrival(arrivesAt: Date, departedAt: Date, wentOnAt = departedAt): void {
+  const problem =
+    arrivesAt <= departedAt ? { rule: 'after-departure', detail: 'must lie after the departure' } : journeyTooLong(wentOnAt, arrivesAt);
   if (problem !== null) throw new FieldProblems([{ pointer: '#/scheduledArrivalAt', ...problem }]);
 }
 

@@ -17,3 +17,10 @@ test.each(['2027-01-04', '2027-01-04T20:30', '2027-W01-1T10:00Z', '2027-004T10:0
     expect(isTaken(at)).toBe(false);
   },
 );
+
+test.each(['0000-01-04T10:00Z', '0202-01-04T10:00Z', '9999-12-31T23:00-05:00', '2027-01-04T10:00+16:00'])(
+  '%s is a slip of the pen',
+  (at) => {
+    expect(isTaken(at)).toBe(false);
+  },
+);

@@ -6,5 +6,5 @@ import { IsISO8601, Matches } from 'class-validator';
 export const IsInstant = (): PropertyDecorator =>
   applyDecorators(
     IsISO8601({ strict: true, strictSeparator: true }),
-    Matches(DAY_TIME_AND_OFFSET, { message: '$property must name its day, its time and its offset from UTC' }),
+    Matches(DAY_TIME_AND_OFFSET, { message: '$property must name its day (1900 to 2199), its time and its offset from UTC' }),
   );
