@@ -1,5 +1,6 @@
 import { createHash, randomInt, randomUUID } from 'node:crypto';
 import {
+  addHours,
   ArrivalConfirmed,
   ArrivalMissed,
   BarsChanged,
@@ -720,6 +721,20 @@ describe('danger that a partner reports', () => {
     await missed('not-met', 2)(mother, actId);
     expect((await view(daughter)).halts).toEqual(['not-safe']);
     await intake.clock.advance({ hours: -13 });
+  });
+
+  test.each([
+    [90, []],
+    [157, ['not-safe']],
+  ])('T-10 begins anew with a diversion, but not without end: %i hours after she left', async (hours, obstacles) => {
+    const partyId = await party('family');
+    const mother = await intake.given({ partyId });
+    const inHours = (count: number) => addHours(intake.clock.now(), count).toISOString();
+    const left = { by: 'person', knownThrough: 'partner', account: REASONS.reasons, happenedAt: inHours(-hours) };
+    await intake.act('olga.officer', mother, 'departure-outside', left);
+    await intake.act('olga.officer', mother, 'diverted', { ...REASONS, place: 'ACC', scheduledArrivalAt: inHours(10) }, {});
+    const daughter = await intake.given({ partyId });
+    expect(codes((await intake.act('sara.senior', daughter, 'decision', APPROVE)).body)).toEqual(obstacles);
   });
 
   test('halts by the live answer where its message is missing, and not again when that comes', async () => {

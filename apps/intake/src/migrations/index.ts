@@ -294,6 +294,7 @@ import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-sus
 import { OvertakenOutcome1781800000200 } from './1781800000200-overtaken-outcome.js';
 import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-taken-back.js';
 import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-signing.js';
+import { AwaitedAfterDiversion1781800300000 } from './1781800300000-awaited-after-diversion.js';
 
 /** Intake's schema, oldest first. */
 
@@ -591,6 +592,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   OvertakenOutcome1781800000200,
   AssessmentTakenBack1781800100000,
   BarredAfterSigning1781800100100,
+  AwaitedAfterDiversion1781800300000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,4 +1,4 @@
-import { HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { HOUR_MS, LATEST_ARRIVAL_HOURS } from '@safeguard/contracts';
 import { dueAt } from '../time/timers.js';
 import type { CaseStanding, LiveDeparture } from './case-standing.js';
 
@@ -11,8 +11,7 @@ export function silentFrom(departure: LiveDeparture): Date {
 }
 
 export function expectedAt({ departedAt, scheduledArrivalAt }: LiveDeparture): Date {
-  // A scheduled arrival that lies weeks ahead is a slip of the pen.
-  const latest = departedAt.getTime() + LONGEST_JOURNEY_HOURS * HOUR_MS;
+  const latest = departedAt.getTime() + LATEST_ARRIVAL_HOURS * HOUR_MS;
   return new Date(Math.min((scheduledArrivalAt ?? departedAt).getTime(), latest));
 }
 

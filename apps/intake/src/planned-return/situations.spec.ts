@@ -357,6 +357,11 @@ describe('time alone', () => {
       approvedCase({ departure: DEPARTURE, arrivals: [{ kind: 'confirmed', at: after(-HOUR), handoverAccepted: true }] }),
       '2026-04-02T08:00:00.000Z',
     ],
+    [
+      'who was diverted to the fifth day is overdue',
+      approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt: after(100 * HOUR) } }),
+      after(113 * HOUR).toISOString(),
+    ],
     ['nobody speaks of who is on the way (T-10, and an hour)', approvedCase({ departure: DEPARTURE }), after(14 * HOUR).toISOString()],
     ['closed is closed', approvedCase({ closedAt: NOW }), undefined],
   ])('changes something next when %s', (_, standing, expected) => {

@@ -1,4 +1,4 @@
-import { addDaysTo, addHours, HOUR_MS, LONGEST_JOURNEY_HOURS, SOUGHT_DAYS } from '@safeguard/contracts';
+import { addDaysTo, addHours, HOUR_MS, LATEST_ARRIVAL_HOURS, SOUGHT_DAYS } from '@safeguard/contracts';
 import type { Timers } from '../catalogue/service-catalogue.js';
 
 /** T-10 counts from the scheduled arrival; where none is known, from the departure. */
@@ -7,7 +7,7 @@ export function arrivalDue(
   warned: 0 | 1,
   timers: Timers['arrival'],
 ): Date {
-  const latest = addHours(departure.departedAt, LONGEST_JOURNEY_HOURS);
+  const latest = addHours(departure.departedAt, LATEST_ARRIVAL_HOURS);
   const from = departure.scheduledArrivalAt ?? departure.departedAt;
   return addHours(from < latest ? from : latest, warned === 0 ? timers.warnHours : timers.criticalHours);
 }

@@ -732,9 +732,23 @@ describe('the partner of an earlier plan is not told her new country', () => {
   });
 });
 
-test('an arrival that is scheduled years ahead by mistake is awaited as if it were three days', async () => {
+test('who is diverted to the sixth day is missed after that hour, and needs a reception until then', async () => {
+  const caseRef = await onTheWay({ scheduledArrivalAt: '2027-03-28T14:00:00.000Z' });
+  await service.partner('ngo-lighthouse');
+  service.clock.set('2027-03-28T13:00:00.000Z');
+  await service.due();
+  expect(await service.rows('SELECT state FROM arrival')).toEqual([{ state: 'expected' }]);
+  const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_request');
+  await service.call(COORDINATOR, 'post', `/api/support-requests/${request?.id}/withdrawal`, { reason: 'capacity' });
+  expect(await service.rows(`SELECT FROM offer WHERE organisation = 'ngo-lighthouse' AND 'SV-01' = ANY (services)`)).toHaveLength(1);
+  service.clock.set('2027-03-29T03:00:00.000Z');
+  await service.due();
+  await alarm(caseRef, 'AL-17', 'high');
+});
+
+test('an arrival that is scheduled years ahead by mistake is awaited as if it were six days', async () => {
   const caseRef = await onTheWay({ scheduledArrivalAt: '2036-03-23T14:00:00.000Z' });
-  service.clock.set('2027-03-27T08:00:00.000Z');
+  service.clock.set('2027-03-30T08:00:00.000Z');
   await service.due();
   await alarm(caseRef, 'AL-17', 'critical');
 });

@@ -1,4 +1,4 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { LATEST_ARRIVAL_HOURS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SupportNeed } from '../need/support-need.js';
 import { IS_LIVE, isAskedByLiaison } from './support-case.js';
@@ -31,7 +31,8 @@ export interface CaseUpserted {
 const LEFT_ON = `CASE WHEN c.phase = 'departed'
   THEN (SELECT (a.departed_at AT TIME ZONE 'UTC')::date FROM arrival a WHERE a.case_ref = c.case_ref AND a.outside) END`;
 const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
-  SELECT (least(a.arrived_at, a.departed_at + interval '${String(LONGEST_JOURNEY_HOURS)} hours') AT TIME ZONE 'UTC')::date::text
+  SELECT (least(a.arrived_at, a.departed_at + interval '${String(LATEST_ARRIVAL_HOURS)} hours',
+    greatest(a.scheduled_arrival_at, a.departed_at + interval '${String(LONGEST_JOURNEY_HOURS)} hours')) AT TIME ZONE 'UTC')::date::text
   FROM arrival a WHERE a.case_ref = c.case_ref) END`;
 
 /**

@@ -66,6 +66,9 @@ export type Channel = (typeof CHANNELS)[number];
 /** No journey takes longer; an arrival that is said to be later is a slip of the pen, and nobody would miss the person for years (T-10). */
 export const LONGEST_JOURNEY_HOURS = 72;
 
+/** A diversion begins a journey anew. However many are recorded, T-10 counts no later than this after the departure. */
+export const LATEST_ARRIVAL_HOURS = 2 * LONGEST_JOURNEY_HOURS;
+
 /** T-14: so long is somebody looked for before her case may be closed as untraceable. */
 export const SOUGHT_DAYS = 90;
 
