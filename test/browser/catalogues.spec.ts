@@ -92,7 +92,7 @@ test('so is what the registration of a row of a file refuses', async () => {
   const rules = [
     ...['reference-taken', 'deputy-unequal', 'not-found', 'party', 'person-new', 'one-principal', 'companions', 'unique', 'not-registered'],
     ...['name', 'name-words', 'is-partial-day', 'birth-date-future', 'window-order', 'unknown-field', 'fact-name', 'may-be-another'],
-    ...['facts', 'among-facts', 'evidence-safeguards', 'forbidden'],
+    ...['facts', 'among-facts', 'evidence-safeguards', 'forbidden', 'window-length'],
   ];
   expect(rules.filter((rule) => said(rule) === undefined)).toEqual([]);
   expect(said('is-in', 'must be an officer of your authority who has signed in')).toBe(catalogue('imports', 'en')['rule.officer']);

@@ -38,4 +38,5 @@ export * from './vocabulary/support-conditions.js';
 export * from './words.js';
 export * from './working-days.js';
 export * from './vocabulary/warnings.js';
+export * from './vocabulary/window-length.js';
 export * from './vocabulary/zone-time.js';

@@ -16,3 +16,7 @@ test.each([
   expect(isWithin(moved, proposed)).toBe(true);
   expect(isWithin(planned, proposed)).toBe(planned?.earliest === moved.earliest && planned.latest === moved.latest);
 });
+
+test('of more proposed days than a window may have, the first are taken', () => {
+  expect(movedTo(null, { from: '2027-04-01', until: '2027-05-31' })).toEqual(days('2027-04-01', '2027-05-27'));
+});

@@ -1,3 +1,4 @@
+import { lastDayAllowed } from '@safeguard/vocabulary/window-length';
 import type { components } from '../api/schema.js';
 
 type TravelWindow = NonNullable<components['schemas']['ReturnView']['travelWindow']>;
@@ -15,5 +16,7 @@ export const isWithin = (planned: TravelWindow | null, { from, until }: Proposed
 export function movedTo(planned: TravelWindow | null, { from, until }: Proposed): TravelWindow {
   const earliest = planned === null || planned.earliest < from ? from : planned.earliest;
   const latest = planned === null || planned.latest > until ? until : planned.latest;
-  return earliest <= latest ? { earliest, latest } : { earliest: from, latest: until };
+  const moved = earliest <= latest ? { earliest, latest } : { earliest: from, latest: until };
+  const last = lastDayAllowed(moved.earliest);
+  return moved.latest > last ? { ...moved, latest: last } : moved;
 }

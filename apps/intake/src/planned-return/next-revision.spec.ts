@@ -22,11 +22,21 @@ test('a name for somebody whose identity no key opens any more may be another pe
 test('that nobody knows who travels along is said together with who does', () => {
   const problemsOf = (body: object) => {
     const reading = new FieldReading();
-    readPatch(reading, body, { today: '2026-03-02', roles: ['officer'], latestTravel: null, outsider: false });
+    readPatch(reading, body, { today: '2026-03-02', roles: ['officer'], window: null, outsider: false });
     return reading.problems.map(({ pointer, rule }) => [pointer, rule]);
   };
   expect(problemsOf({ companionsKnown: false })).toEqual([[expect.stringContaining('/companionsKnown'), 'persons']]);
   expect(problemsOf({ companionsKnown: false, persons: [{ role: 'principal' }] })).toEqual([]);
+});
+
+test.each([
+  ['2027-05-27', []],
+  ['2027-05-28', ['window-length']],
+  ['2027-05-31', []],
+])('a window is no longer than a partner can promise, unless it is the one on record: until %s', (latest, rules) => {
+  const [reading, window] = [new FieldReading(), { earliest: '2027-04-01', latest: '2027-05-31' }];
+  readPatch(reading, { travelWindow: { ...window, latest } }, { today: '2027-03-02', roles: ['officer'], window, outsider: false });
+  expect(reading.problems.map(({ rule }) => rule)).toEqual(rules);
 });
 
 describe('what is on file', () => {

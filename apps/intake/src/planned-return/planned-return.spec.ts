@@ -250,6 +250,11 @@ describe('registration', () => {
       { travelWindow: { earliest: '2027-03-02', latest: '2027-03-01' } },
       [['#/travelWindow/latest', 'window-order']],
     ],
+    [
+      'a window that no partner can promise',
+      { travelWindow: { earliest: '2027-04-01', latest: '2027-05-31' } },
+      [['#/travelWindow/latest', 'window-length']],
+    ],
     ['an unknown field', { colour: 'blue', facts: {} }, [['#/colour', 'unknown-field']]],
     ['two principals', { persons: [{}, {}] }, [['#/persons', 'one-principal']]],
     ['no principal', { persons: [{ role: 'accompanying' }] }, [['#/persons', 'one-principal']]],

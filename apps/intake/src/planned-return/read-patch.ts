@@ -8,7 +8,7 @@ import type { PersonInput } from '../person/read-persons.js';
 import type { FieldReading } from './field-reading.js';
 import { readActDetails } from './read-act-details.js';
 import type { ActStated } from './read-act-details.js';
-import { readCompanionsKnown, readFacts, readPlaces, readServices, readWindow } from './read-return.js';
+import { readCompanionsKnown, readFacts, readPlaces, readServices, readTravelWindow } from './read-return.js';
 import type { PlaceOfRisk, ReadingContext } from './read-return.js';
 
 /** What changes about a return. What is left out stays; a fact given as `null` or `unknown` is unknown again. */
@@ -82,11 +82,11 @@ function readAsked(reading: FieldReading, value: unknown, at: string, { roles }:
   });
 }
 
-/** Reads a change; `context.latestTravel` is the last day of travel as it stands, where the change moves no window. */
+/** Reads a change; `context.window` is the travel window as it stands. */
 export function readPatch(
   reading: FieldReading,
   body: unknown,
-  context: ReadingContext & { readonly latestTravel: string | null; readonly outsider: boolean },
+  context: ReadingContext & { readonly window: TravelWindow | null; readonly outsider: boolean },
   known: readonly string[] = FIELDS,
 ): ReturnPatch {
   const fields = reading.object(body, '', known) ?? {};
@@ -96,8 +96,9 @@ export function readPatch(
     }
   }
   const window = fields['travelWindow'];
-  const travelWindow = window === undefined ? undefined : window === null ? null : readWindow(reading, window, '/travelWindow');
-  const latestTravel = travelWindow === undefined ? context.latestTravel : (travelWindow?.latest ?? null);
+  const travelWindow =
+    window === undefined ? undefined : window === null ? null : readTravelWindow(reading, window, '/travelWindow', context.window);
+  const latestTravel = (travelWindow === undefined ? context.window : travelWindow)?.latest ?? null;
   const persons = reading.field(fields, 'persons', '', (list, at) => readPersons(reading, list, at, context.today));
   const companionsKnown = readCompanionsKnown(reading, fields, persons, '');
   if (fields['companionsKnown'] !== undefined && persons === undefined)

@@ -1,4 +1,4 @@
-import { factProblems, isDay, isRegionCode, SERVICE_CODES } from '@safeguard/contracts';
+import { factProblems, isDay, isRegionCode, lastDayAllowed, LONGEST_WINDOW_DAYS, SERVICE_CODES } from '@safeguard/contracts';
 import type { Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
@@ -75,7 +75,7 @@ export function readFacts(reading: FieldReading, value: unknown, at: string, con
   return withoutUnknown(value as Facts);
 }
 
-export function readWindow(reading: FieldReading, value: unknown, at: string): TravelWindow | undefined {
+function readWindow(reading: FieldReading, value: unknown, at: string): TravelWindow | undefined {
   const fields = reading.object(value, at, ['earliest', 'latest']);
   if (fields === undefined) return undefined;
   const day = (name: string): string | undefined =>
@@ -83,6 +83,19 @@ export function readWindow(reading: FieldReading, value: unknown, at: string): T
   const [earliest, latest] = [day('earliest'), day('latest')];
   if (earliest === undefined || latest === undefined) return undefined;
   return earliest <= latest ? { earliest, latest } : reading.refuse(`${at}/latest`, 'window-order', 'must not lie before earliest');
+}
+
+/** One that only repeats what is on record passes at any length: bad news may come with it. */
+export function readTravelWindow(
+  reading: FieldReading,
+  value: unknown,
+  at: string,
+  onRecord: TravelWindow | null = null,
+): TravelWindow | undefined {
+  const window = readWindow(reading, value, at);
+  if (window === undefined || window.latest <= lastDayAllowed(window.earliest)) return window;
+  if (window.earliest === onRecord?.earliest && window.latest === onRecord.latest) return window;
+  return reading.refuse(`${at}/latest`, 'window-length', `must lie at most ${String(LONGEST_WINDOW_DAYS)} days after earliest`);
 }
 
 export function readServices(reading: FieldReading, value: unknown, at: string): ServiceCode[] | undefined {
@@ -163,7 +176,7 @@ export function readCompanionsKnown(
 /** Reads a whole return; everything may be left out, nothing may be malformed (domain reference 4.0 Draft and submission). */
 export function readReturn(reading: FieldReading, body: unknown, context: ReadingContext, at = ''): ReturnInput {
   const fields = reading.object(body, at, RETURN_FIELDS) ?? {};
-  const travelWindow = reading.field(fields, 'travelWindow', at, (window, where) => readWindow(reading, window, where)) ?? null;
+  const travelWindow = reading.field(fields, 'travelWindow', at, (window, where) => readTravelWindow(reading, window, where)) ?? null;
   const facts = reading.field(fields, 'facts', at, (stated, where) => readFacts(reading, stated, where, context)) ?? {};
   const persons = reading.field(fields, 'persons', at, (list, where) => readPersons(reading, list, where, context.today));
   const evidenceContext = { ...context, latestTravel: travelWindow?.latest ?? null };

@@ -65,8 +65,7 @@ export class RevisionService {
     const read = (standing: CaseStanding, now: Date): ReturnPatch => {
       const outsider = standing.organisation !== caller.organisation || !caller.roles.some((role) => AUTHORITY.includes(role));
       const reading = new FieldReading();
-      const latestTravel = standing.current?.window?.latest ?? null;
-      const context = { today: dayOf(now), roles: caller.roles, latestTravel, outsider };
+      const context = { today: dayOf(now), roles: caller.roles, window: standing.current?.window ?? null, outsider };
       const patch = readPatch(reading, body, context, revising.kind === 'add-evidence' ? EVIDENCE_FIELDS : undefined);
       if (reading.problems.length > 0) throw fieldProblems(reading.problems);
       return patch;

@@ -1,12 +1,9 @@
-import { daysBetween } from '@safeguard/contracts';
+import { daysBetween, LONGEST_COVER_DAYS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { AnswerDetails } from './accepted-answer.js';
 import type { Answering } from './answer-access.js';
 import type { ConfirmationDto } from './confirmation.dto.js';
-
-/** Arrival days one confirmation may cover: what is kept free for one person is not there for another. */
-const LONGEST_COVER_DAYS = 62;
 
 export function checkDays({ coversFrom, coversTo }: { readonly coversFrom: string; readonly coversTo: string }): void {
   const days = daysBetween(coversFrom, coversTo);

@@ -25,3 +25,8 @@ test('somebody who was removed and becomes homeless newly needs a bed, though a 
   expect(newlyNeeded(lapsed, homeless)).toEqual(['SV-03']);
   expect(needFromNow(homeless, '2027-06-30', () => 30).services).toHaveLength(1);
 });
+
+test('who is removed within a window that no promise can cover needs support from that day', () => {
+  const need = { ...ofSomebodyRemovedOn('2027-04-10'), window: { earliest: '2027-04-01', latest: '2027-05-31' } };
+  expect(needFromNow(need, '2027-04-10', () => 30).window).toEqual({ earliest: '2027-04-10', latest: '2027-04-10' });
+});

@@ -1,4 +1,4 @@
-import { addDays } from '@safeguard/contracts';
+import { addDays, lastDayAllowed } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ADDED } from '../catalogue/required-services.js';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
@@ -10,7 +10,9 @@ export const VISITS: ServiceCode = 'SV-26';
 
 /** The days of the journey: as they were planned, unless the person left on another one (domain reference 3.1, row 5a). */
 export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
-  if (leftOn === null || (window !== null && window.earliest <= leftOn && leftOn <= window.latest)) return window;
+  // Older records may hold more days than anybody can promise.
+  const isCoverable = window !== null && window.latest <= lastDayAllowed(window.earliest);
+  if (leftOn === null || (isCoverable && window.earliest <= leftOn && leftOn <= window.latest)) return window;
   return { earliest: leftOn, latest: leftOn };
 }
 
