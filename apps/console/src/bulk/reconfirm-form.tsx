@@ -38,7 +38,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   const isOpen = said !== undefined;
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params }, { enabled: isOpen });
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
-  const inDoubt = useHelpInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
+  const { inDoubt } = useHelpInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
   const history = useLatest(caseRef, isOpen);
   useHistoryAsNewAs(caseRef, planned.data?.marks);
   const causes = planned.data?.approval?.suspendedBecause ?? [];

@@ -76,7 +76,7 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
 export function Decision({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const { caseRef, state } = planned;
-  const inDoubt = useHelpInDoubt(planned);
+  const { inDoubt } = useHelpInDoubt(planned);
   const isDecidable = DECIDABLE.includes(state);
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
   return (

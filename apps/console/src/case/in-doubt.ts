@@ -7,18 +7,20 @@ import type { PlannedReturn } from './planned-return.js';
 const ASKED_EVERY_MS = 15_000;
 
 /** Required help whose promise awaits the partner's word. The return itself calls it confirmed, until a signature or departure is refused. */
-export function useHelpInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRef' | 'support'>): readonly string[] {
+export function useHelpInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRef' | 'support'>) {
   const { roles } = useMe();
-  const { data } = api.useQuery(
+  const enabled = support !== null && (isAuthority(roles) || roles.includes('monitor'));
+  const query = api.useQuery(
     'get',
     '/api/support-requests',
     { params: { query: { caseRef } } },
     {
-      enabled: support !== null && (isAuthority(roles) || roles.includes('monitor')),
+      enabled,
       refetchInterval: ({ state }) => ((state.data?.servicesInDoubt ?? []).length > 0 ? ASKED_EVERY_MS : false),
     },
   );
-  return (data?.servicesInDoubt ?? []).filter((code) => support?.required.includes(code));
+  const inDoubt: readonly string[] = (query.data?.servicesInDoubt ?? []).filter((code) => support?.required.includes(code));
+  return { inDoubt, isUnchecked: enabled && !query.isSuccess, query };
 }
 
 /** With the obstacle that the attempt would meet. */

@@ -16,10 +16,11 @@ export function useWays({ review }: PlannedReturn) {
   const params = { path: { reviewId: review?.reviewId ?? '' } };
   // What is typed stays where it is while a new review is read.
   const options = { enabled: review !== null && isReader, placeholderData: keepPreviousData };
-  const { data, isPlaceholderData } = api.useQuery('get', '/api/risk-reviews/{reviewId}/ways', { params }, options);
+  const query = api.useQuery('get', '/api/risk-reviews/{reviewId}/ways', { params }, options);
+  const { data, isPlaceholderData } = query;
   const ways = useMemo(() => ({ askFirst: data?.askFirst ?? [], easiest: easiestWays(data?.safeguards ?? []) }), [data]);
   /** Whether they are those of the last review. */
-  return { ...ways, isCurrent: data !== undefined && !isPlaceholderData };
+  return { ...ways, query, isCurrent: data !== undefined && !isPlaceholderData };
 }
 
 /** What else the case still needs from the same hand: a lawyer's advice is often five records in one letter. */

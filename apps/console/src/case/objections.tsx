@@ -106,7 +106,7 @@ function Card({ caseRef, objection }: { readonly caseRef: string; readonly objec
             {outcome === null ? t('objection.open') : t(`objection.${outcome}`)}
           </Badge>
         </Group>
-        <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds}</Text>
+        <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds ?? <strong>{t('stop.unreadable')}</strong>}</Text>
         {stands && outcome !== null && <Text size="sm">{t('objection.answer-it')}</Text>}
         {stands && outcome !== null && isSenior && <Answered caseRef={caseRef} objectionId={objectionId} />}
         {outcome === null &&

@@ -6,12 +6,22 @@ export type PlannedReturn = components['schemas']['ReturnView'];
 export type Outlook = components['schemas']['DecisionOutlookView'];
 export type OpenSafeguard = components['schemas']['OpenSafeguardView'];
 
+export interface Doubts {
+  readonly inDoubt: readonly string[];
+  /** The partners' service has not answered: any promise may be in doubt. */
+  readonly isUnchecked: boolean;
+}
+
 /** How far help is settled: what needs no confirmation any more is not promised by anybody, the person declined it. */
 export const helpStanding = (
   { confirmed, uncovered }: NonNullable<PlannedReturn['support']>,
   code: (typeof confirmed)[number],
-  inDoubt: readonly string[],
-) => (confirmed.includes(code) ? (inDoubt.includes(code) ? 'in-doubt' : 'confirmed') : uncovered.includes(code) ? 'open' : 'declined');
+  { inDoubt, isUnchecked }: Doubts,
+) => {
+  if (!confirmed.includes(code)) return uncovered.includes(code) ? 'open' : 'declined';
+  if (inDoubt.includes(code)) return 'in-doubt';
+  return isUnchecked ? 'unchecked' : 'confirmed';
+};
 
 /** What may be answered; undefined for a fact that is derived or is more than a choice. */
 export function answersTo(fact: string): readonly string[] | undefined {

@@ -11,8 +11,16 @@ export type Reasons = components['schemas']['ReviewReasonsView'];
 /** Others are told of a review by the case into which they were let. */
 export const readsReviews = (roles: readonly Role[]): boolean => isAuthority(roles) || roles.includes('monitor');
 
-/** Why safeguards stand, as the last review found; undefined while that is being fetched. */
-export function useReasonsBehind({ caseRef, review }: PlannedReturn): Reasons | undefined {
+const reasonsOf = ({ safeguards, destination }: components['schemas']['RiskReviewView']): Reasons => ({
+  destination,
+  safeguards: safeguards.map(({ code, explanation, applies, met }) => ({
+    ...{ code, explanation },
+    because: [...applies.because, ...(met?.because ?? [])],
+  })),
+});
+
+/** Why safeguards stand, as the last review found. */
+export function useReasonsBehind({ caseRef, review }: PlannedReturn) {
   const isReader = readsReviews(useMe().roles);
   // What is typed stays where it is while a new review is read.
   const asked = { placeholderData: keepPreviousData };
@@ -20,7 +28,7 @@ export function useReasonsBehind({ caseRef, review }: PlannedReturn): Reasons | 
     'get',
     '/api/risk-reviews/{reviewId}',
     { params: { path: { reviewId: review?.reviewId ?? '' } } },
-    { ...asked, enabled: review !== null && isReader },
+    { ...asked, enabled: review !== null && isReader, select: reasonsOf },
   );
   const told = api.useQuery(
     'get',
@@ -28,14 +36,5 @@ export function useReasonsBehind({ caseRef, review }: PlannedReturn): Reasons | 
     { params: { path: { caseRef } } },
     { ...asked, enabled: review !== null && !isReader },
   );
-  if (!isReader) return told.data;
-  if (whole.data === undefined) return undefined;
-  const { safeguards, destination } = whole.data;
-  return {
-    destination,
-    safeguards: safeguards.map(({ code, explanation, applies, met }) => ({
-      ...{ code, explanation },
-      because: [...applies.because, ...(met?.because ?? [])],
-    })),
-  };
+  return isReader ? whole : told;
 }

@@ -2,6 +2,7 @@ import { Accordion, Group, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isTypedAbout } from '../ui/kept.js';
+import { Failed } from '../ui/loading.js';
 import { useTitles } from '../ui/titles.js';
 import { useWays } from './missing-papers.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
@@ -33,7 +34,7 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer']);
   const { openSafeguards, review } = useReviewed(planned);
   const reasons = useReasonsBehind(planned);
-  const { easiest } = useWays(planned);
+  const { easiest, query: ways } = useWays(planned);
   if (review === null) return null;
   const hasLeftCleared = typeof planned.approval?.clearedReviewId === 'string';
   return (
@@ -41,6 +42,9 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
       <Title order={2} id="safeguards" mb="xs">
         {t('officer:safeguards.title', { count: openSafeguards.length })}
       </Title>
+      <Failed queries={[reasons, ways]}>
+        <Text mb="xs">{t('safeguards.incomplete')}</Text>
+      </Failed>
       {hasLeftCleared && openSafeguards.length > 0 && <Text mb="xs">{t('safeguards.since-departure')}</Text>}
       {openSafeguards.length === 0 ? (
         <Text>{t('safeguards.none')}</Text>
@@ -52,7 +56,7 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
                 <Heading open={open} />
               </Accordion.Control>
               <Accordion.Panel>
-                <SafeguardDetail planned={planned} open={open} reasons={reasons} ways={easiest.get(open.code) ?? []} />
+                <SafeguardDetail planned={planned} open={open} reasons={reasons.data} ways={easiest.get(open.code) ?? []} />
               </Accordion.Panel>
             </Accordion.Item>
           ))}

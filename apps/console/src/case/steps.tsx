@@ -2,7 +2,7 @@ import { Anchor, Group } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useHelpInDoubt } from './in-doubt.js';
 import { isStopped } from './planned-return.js';
-import type { PlannedReturn } from './planned-return.js';
+import type { Doubts, PlannedReturn } from './planned-return.js';
 
 const OPEN: readonly PlannedReturn['state'][] = ['blocked', 'awaiting-support', 'ready-for-decision', 'suspended', 'approved'];
 
@@ -13,12 +13,20 @@ interface Step {
   readonly left?: string;
 }
 
-function stepsOf({ openSafeguards, support, state }: PlannedReturn, inDoubt: readonly string[]): readonly Step[] {
+function stepsOf({ openSafeguards, support, state }: PlannedReturn, { inDoubt, isUnchecked }: Doubts): readonly Step[] {
   const uncovered = new Set([...(support?.uncovered ?? []), ...inDoubt]).size;
   const required = support?.required.length ?? 0;
   return [
     { at: 'safeguards', isDone: openSafeguards.length === 0, left: String(openSafeguards.length) },
-    ...(support === null ? [] : [{ at: 'support', isDone: uncovered === 0, left: `${required - uncovered}/${required}` } as const]),
+    ...(support === null
+      ? []
+      : [
+          {
+            at: 'support',
+            isDone: uncovered === 0 && !isUnchecked,
+            left: `${isUnchecked ? '…' : required - uncovered}/${required}`,
+          } as const,
+        ]),
     { at: 'decision', isDone: state === 'approved' },
     { at: 'departure', isDone: false },
   ];
@@ -27,11 +35,11 @@ function stepsOf({ openSafeguards, support, state }: PlannedReturn, inDoubt: rea
 /** The way from here to the departure: what is done, what is left, and where it is done. It can be left and taken up at any point. */
 export function Steps({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
-  const inDoubt = useHelpInDoubt(planned);
+  const doubts = useHelpInDoubt(planned);
   if (!OPEN.includes(planned.state)) return null;
   return (
     <Group component="nav" aria-label={t('steps.title')} gap="xs">
-      {stepsOf(planned, inDoubt).map(({ at, isDone, left }) => (
+      {stepsOf(planned, doubts).map(({ at, isDone, left }) => (
         <Anchor key={at} href={`#${at}`} className="step" data-done={isDone || undefined} size="sm">
           {isDone ? '✓ ' : ''}
           {t(`steps.${at}`)}

@@ -3,6 +3,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
+import { Failed } from '../ui/loading.js';
 import { useHelpInDoubt } from './in-doubt.js';
 import { BEFORE_DEPARTURE, helpStanding } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -29,7 +30,7 @@ function Requested({ planned }: { readonly planned: PlannedReturn }) {
   const isSpokenWith = Array.isArray(facts['languages']) && facts['languages'].length > 0;
   const { roles } = useMe();
   const { t } = useTranslation(['case', 'terms']);
-  const inDoubt = useHelpInDoubt(planned);
+  const doubts = useHelpInDoubt(planned);
   if (support === null) return null;
   return (
     <section aria-labelledby="support">
@@ -45,10 +46,11 @@ function Requested({ planned }: { readonly planned: PlannedReturn }) {
       <List>
         {support.required.map((code) => (
           <List.Item key={code}>
-            {t(`terms:${code}`)}: {t(`support.${helpStanding(support, code, inDoubt)}`)}
+            {t(`terms:${code}`)}: {t(`support.${helpStanding(support, code, doubts)}`)}
           </List.Item>
         ))}
       </List>
+      <Failed queries={[doubts.query]} />
       <Suspense>
         <Stack mt="md">
           {isAuthority(roles) && <PartnerNotes planned={planned} />}

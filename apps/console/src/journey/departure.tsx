@@ -173,7 +173,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
   const { caseRef, state, openSafeguards } = planned;
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
-  const inDoubt = useHelpInDoubt(planned);
+  const { inDoubt } = useHelpInDoubt(planned);
   if (prospect.data?.earliest === null && prospect.data.journeys.length === 0) return null;
   return (
     <section aria-labelledby="departure">

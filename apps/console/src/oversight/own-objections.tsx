@@ -22,7 +22,7 @@ export function OwnObjections({ planned: { caseRef, objections } }: { readonly p
               <Text size="sm" c="dimmed">
                 {format.time(lodgedAt)} · {t(`objection.${outcome ?? 'open'}`)}
               </Text>
-              <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds}</Text>
+              <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds ?? <strong>{t('stop.unreadable')}</strong>}</Text>
               <TakeBack
                 caseRef={caseRef}
                 actId={actId}

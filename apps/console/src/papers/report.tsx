@@ -14,7 +14,7 @@ import { useReasons } from '../reasons/reasons.js';
 import { useConcerned } from '../travellers/who-travels.js';
 import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
-import { Loaded } from '../ui/loading.js';
+import { Failed, Loaded } from '../ui/loading.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { Page } from '../ui/page.js';
 import { useTitles } from '../ui/titles.js';
@@ -127,14 +127,14 @@ function Everything({ caseRef }: { readonly caseRef: string }) {
 const isGeneral = (reason: string): boolean => !/^S[GV]-/.test(reason);
 
 function Report({ planned }: { readonly planned: PlannedReturn }) {
-  const { t } = useTranslation(['papers', 'terms', 'case']);
+  const { t } = useTranslation(['papers', 'terms', 'case', 'protection']);
   const format = useFormat();
   const titleOf = useTitles();
   const reasonOf = useReasons();
   const { name, organisation } = useMe();
   const called = useOrganisations();
   const [made] = useState(() => new Date().toISOString());
-  const inDoubt = useHelpInDoubt(planned);
+  const doubts = useHelpInDoubt(planned);
   const { caseRef, authority, state, reasons, support, objections } = planned;
   return (
     <article className="paper">
@@ -162,18 +162,19 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
           <List size="sm">
             {support.required.map((code) => (
               <List.Item key={code}>
-                {titleOf(code)}: {t(`case:support.${helpStanding(support, code, inDoubt)}`)}
+                {titleOf(code)}: {t(`case:support.${helpStanding(support, code, doubts)}`)}
               </List.Item>
             ))}
           </List>
         )}
+        <Failed queries={[doubts.query]} />
       </Part>
       <Part title={t('objections')}>
         {objections.length === 0 && <Text>{t('none')}</Text>}
         <List size="sm">
           {objections.map(({ objectionId, lodgedAt, lodgedBy, grounds }) => (
             <List.Item key={objectionId}>
-              {format.time(lodgedAt)} · {t(`terms:who.${lodgedBy as 'monitor'}`)}: {grounds}
+              {format.time(lodgedAt)} · {t(`terms:who.${lodgedBy as 'monitor'}`)}: {grounds ?? <em>{t('protection:legal.unreadable')}</em>}
             </List.Item>
           ))}
         </List>

@@ -45,3 +45,22 @@ export function Loaded<T>({ query, children }: Props<T>) {
     </>
   );
 }
+
+/** For what only adds to a page, which does not wait for it: that it is missing must not read as "there is none". `children` say what. */
+export function Failed({
+  queries,
+  children,
+}: {
+  readonly queries: readonly UseQueryResult<unknown, unknown>[];
+  readonly children?: ReactNode;
+}) {
+  const failed = queries.filter(({ error }) => error !== null && problemOf(error)?.status !== SIGNED_OUT);
+  const [first] = failed;
+  if (first === undefined) return null;
+  return (
+    <>
+      {children}
+      <ProblemNotice error={first.error} retry={() => failed.forEach(({ refetch }) => void refetch())} />
+    </>
+  );
+}
