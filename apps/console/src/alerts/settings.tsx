@@ -112,37 +112,41 @@ function QuietHours() {
         {t('quiet')}
       </Title>
       <Text mb="xs">{t('quiet.explained')}</Text>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-          change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } });
-        }}
-      >
-        <Group align="flex-end">
-          <TextInput
-            type="time"
-            label={t('quiet.from')}
-            value={from}
-            onChange={({ currentTarget }) => setTyped({ from: currentTarget.value, to })}
-          />
-          <TextInput
-            type="time"
-            label={t('quiet.to')}
-            value={to}
-            onChange={({ currentTarget }) => setTyped({ from, to: currentTarget.value })}
-          />
-          <Button type="submit" variant="default" loading={change.isPending}>
-            {t('save')}
-          </Button>
-        </Group>
-        {change.isSuccess && (
-          <Text size="sm" role="status" mt="xs">
-            {t('saved')}
-          </Text>
+      <Loaded query={found}>
+        {() => (
+          <form
+            onSubmit={(event) => {
+              event.preventDefault();
+              const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+              change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } });
+            }}
+          >
+            <Group align="flex-end">
+              <TextInput
+                type="time"
+                label={t('quiet.from')}
+                value={from}
+                onChange={({ currentTarget }) => setTyped({ from: currentTarget.value, to })}
+              />
+              <TextInput
+                type="time"
+                label={t('quiet.to')}
+                value={to}
+                onChange={({ currentTarget }) => setTyped({ from, to: currentTarget.value })}
+              />
+              <Button type="submit" variant="default" loading={change.isPending}>
+                {t('save')}
+              </Button>
+            </Group>
+            {change.isSuccess && (
+              <Text size="sm" role="status" mt="xs">
+                {t('saved')}
+              </Text>
+            )}
+            {error !== null && <ProblemNotice error={error} isWrite />}
+          </form>
         )}
-        {error !== null && <ProblemNotice error={error} isWrite />}
-      </form>
+      </Loaded>
     </section>
   );
 }

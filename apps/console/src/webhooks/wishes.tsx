@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
+import { Loaded } from '../ui/loading.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { comma } from '../ui/format.js';
 
@@ -38,7 +39,7 @@ export function Wishes({ webhookId }: { readonly webhookId: string }) {
   };
   return (
     <div>
-      <Text size="sm">{t(own.length === 0 ? 'webhooks:sent.nothing' : 'webhooks:sent')}</Text>
+      <Loaded query={found}>{() => <Text size="sm">{t(own.length === 0 ? 'webhooks:sent.nothing' : 'webhooks:sent')}</Text>}</Loaded>
       <List size="sm" spacing={4} mb="xs">
         {own.map(({ subscriptionId, topics, minSeverity: from }) => {
           const what = nameOf(topics, from);
