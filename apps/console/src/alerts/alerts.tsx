@@ -4,14 +4,19 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api, BY_CURSOR } from '../api/client.js';
-import { Loaded } from '../ui/loading.js';
+import { Failed, Loaded } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { AlertCard } from './alert-card.js';
+import type { Alert } from './alert-card.js';
+import { useOpen } from './open.js';
 import { useRing } from './sound.js';
 import { gravestFirst } from './what-is-new.js';
 
 const STATES = ['open', 'acknowledged', 'closed'] as const;
+
+/** Each in the place where it comes first. */
+const onceEach = (alerts: readonly Alert[]): Alert[] => [...new Map(alerts.map((alert) => [alert.alertId, alert])).values()];
 
 /** What somebody has to know, the gravest first, then the newest; new ones come in by themselves. */
 export function Screen() {
@@ -21,6 +26,10 @@ export function Screen() {
   const alerts = api.useInfiniteQuery('get', '/api/alerts', { params: { query: { state: [state], minSeverity } } }, BY_CURSOR);
   const [first] = alerts.data?.pages ?? [];
   useRing(minSeverity, state === 'open' ? first?.items : undefined, alerts.refetch);
+  // Portions go by the hour: what is grave and still open must not wait in a later one.
+  const enabled = state === 'open' && minSeverity !== 'critical' && first?.nextCursor !== undefined;
+  const grave = [useOpen('critical', { enabled }), useOpen('high', { enabled })].filter(({ isEnabled }) => isEnabled);
+  const ahead = gravestFirst([...grave.flatMap(({ data }) => data?.items ?? []), ...(first?.items ?? [])]);
   return (
     <Page
       title={t('menu')}
@@ -49,12 +58,13 @@ export function Screen() {
           data={SEVERITIES.map((value) => ({ value, label: t(`severity.${value}`) }))}
         />
       </Group>
+      <Failed queries={grave} />
       <Loaded query={alerts}>
         {({ pages }) => (
           <LongList
             label={t('menu')}
             // Within a portion, so that nothing moves when the next one is fetched.
-            items={pages.flatMap((page) => gravestFirst(page.items))}
+            items={onceEach([...ahead, ...pages.slice(1).flatMap((page) => gravestFirst(page.items))])}
             keyOf={(alert) => alert.alertId}
             rowHeight={96}
             more={alerts}

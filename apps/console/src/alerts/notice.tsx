@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
-import { api } from '../api/client.js';
 import type { Alert } from './alert-card.js';
+import { useOpen } from './open.js';
 import { gravestFirst, isAmong, isNewSince } from './what-is-new.js';
 
 const OWN_PAGE = '/alerts';
@@ -9,20 +9,17 @@ const OWN_PAGE = '/alerts';
 /** Comes with its words when there is something to say. */
 const News = lazy(() => import('./news.js'));
 
-const useOpen = (minSeverity: Alert['severity'], limit: number) =>
-  api.useQuery('get', '/api/alerts', { params: { query: { state: ['open'], minSeverity, limit } } }).data?.items;
-
 /** Wherever somebody is: what they are told while they look at something else. It waits for them, and takes no focus. */
 export default function Notice() {
   const [here] = useLocation();
   // The grave ones by themselves: no number of others pushes one out of the list.
-  const [grave, latest] = [useOpen('high', 100), useOpen('info', 20)];
-  const open = grave && latest && [...grave, ...latest];
-  /** What was there when the page was opened is no news. */
+  const lists = [useOpen('high'), useOpen('info', { limit: 20 })];
+  const open = lists.flatMap(({ data }) => data?.items ?? []);
+  /** What was there when the page was opened is no news. Where that could not be read, anything may have come since. */
   const [atFirst, setAtFirst] = useState<readonly Alert[]>();
-  if (open !== undefined && atFirst === undefined) setAtFirst(open);
+  if (atFirst === undefined && lists.every(({ isLoading, failureCount }) => !isLoading || failureCount > 0)) setAtFirst(open);
   const [closed, setClosed] = useState<readonly Alert[]>([]);
-  const news = gravestFirst(open ?? []).filter((alert) => atFirst !== undefined && isNewSince(atFirst, alert) && !isAmong(closed, alert));
+  const news = gravestFirst(open).filter((alert) => atFirst !== undefined && isNewSince(atFirst, alert) && !isAmong(closed, alert));
   const [gravest] = news;
   const close = (alerts: readonly Alert[]): void => setClosed([...closed, ...alerts]);
   /** Nothing grave is closed unseen. */
