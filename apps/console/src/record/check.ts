@@ -19,6 +19,8 @@ async function answered<T>(call: Promise<{ readonly data?: T; readonly error?: u
   return data;
 }
 
+const newestOf = (log: LogName) => answered(client.GET(`/api/audit/${log}/checkpoints`, { params: { query: { limit: 1 } } }));
+
 async function isSigned(note: SignedNote, keys: readonly string[]): Promise<Finding> {
   try {
     for (const text of keys) {
@@ -62,7 +64,7 @@ export async function checkLog(
   { kept, key, everything }: Asked,
   onProgress: (read: number, size: number) => void,
 ): Promise<LogCheck | undefined> {
-  const { items, keys } = await answered(client.GET(`/api/audit/${log}/checkpoints`, { params: { query: { limit: 1 } } }));
+  const { items, keys } = await newestOf(log);
   const newest = readCheckpoint(items[0]?.note ?? '');
   const older = kept.trim() === '' ? newest : readCheckpoint(`${kept.trim()}\n`);
   if (newest === undefined || older === undefined) return undefined;
@@ -108,12 +110,7 @@ function isAsLogged(entry: components['schemas']['AuditEntryView'], logged: stri
 }
 
 /** Whether the log holds exactly what is listed, under a checkpoint it signed. */
-export async function checkEntry(
-  log: LogName,
-  listed: components['schemas']['AuditEntryView'],
-  logged: string,
-  keys: readonly string[],
-): Promise<Finding> {
+export async function checkEntry(log: LogName, listed: components['schemas']['AuditEntryView'], logged: string): Promise<Finding> {
   const { entry } = listed;
   if (!isAsLogged(listed, logged)) return 'fails';
   const text = await answered(
@@ -123,5 +120,5 @@ export async function checkEntry(
   const checkpoint = readCheckpoint(proof?.note ?? '');
   if (proof === undefined || checkpoint === undefined) return 'fails';
   if (!(await includes(checkpoint, proof.index, new TextEncoder().encode(logged), proof.path))) return 'fails';
-  return isSigned(checkpoint, keys);
+  return isSigned(checkpoint, (await newestOf(log)).keys);
 }

@@ -1,7 +1,6 @@
 import { Button, Group, Paper, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
@@ -24,13 +23,12 @@ export function EntryCard({ log, entry: of, verifies }: EntryCardProps) {
   const called = useOrganisations();
   const [finding, setFinding] = useState<Finding>();
   const [error, setError] = useState<unknown>();
-  const checkpoints = api.useQuery('get', `/api/audit/${log}/checkpoints`, { params: { query: { limit: 1 } } });
   const { entry, recordedAt, action, actor, organisation, subject, detail, logged } = of;
   const check = async (line: string): Promise<void> => {
     setError(undefined);
     try {
       const { checkEntry } = await import('./check.js');
-      setFinding(await checkEntry(log, of, line, checkpoints.data?.keys ?? []));
+      setFinding(await checkEntry(log, of, line));
     } catch (problem) {
       setError(problem);
     }

@@ -50,6 +50,7 @@ export function Screen() {
       <Loaded query={entries}>
         {({ pages }) => (
           <LongList
+            key={log}
             label={t('menu')}
             items={pages.flatMap((page) => page.items)}
             keyOf={({ entry }) => String(entry)}
