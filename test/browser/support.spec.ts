@@ -28,6 +28,18 @@ async function left(mesh: Mesh): Promise<string> {
   return caseRef;
 }
 
+/** A flight at whose end `name` waits. */
+function legsTo(mesh: Mesh, name: string) {
+  const day = dayFrom(mesh, 21);
+  return [
+    {
+      ...{ from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 1' },
+      ...{ departsLocal: `${day}T10:00`, departsZone: 'Europe/Vienna', arrivesLocal: `${day}T12:00`, arrivesZone: 'UTC' },
+      contact: { name, organisation: 'ngo-harbour', phone: '+1 555 0100' },
+    },
+  ];
+}
+
 /** A colleague changes the case while something is typed on this page, whose reader then goes on. */
 async function changedBeside(mesh: Mesh, page: Page, caseRef: string, body: object): Promise<void> {
   const { revision } = (await caseOf(mesh, caseRef)).body;
@@ -1016,14 +1028,6 @@ describe('what decides who helps at the destination, in the console', () => {
   test('an open case and an open letter name who waits now, and never who waited before', async () => {
     const { mesh } = consoles;
     const caseRef = await ready(mesh);
-    const day = dayFrom(mesh, 21);
-    const legsTo = (name: string) => [
-      {
-        ...{ from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 1' },
-        ...{ departsLocal: `${day}T10:00`, departsZone: 'Europe/Vienna', arrivesLocal: `${day}T12:00`, arrivesZone: 'UTC' },
-        contact: { name, organisation: 'ngo-harbour', phone: '+1 555 0100' },
-      },
-    ];
     await mesh.send(
       'olga.officer',
       'post',
@@ -1031,10 +1035,10 @@ describe('what decides who helps at the destination, in the console', () => {
       { outcome: 'approve', reasons: 'Every safeguard is satisfied.' },
       1,
     );
-    const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo('Day desk'), returns: [caseRef] });
+    const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo(mesh, 'Day desk'), returns: [caseRef] });
     expect(body).toHaveProperty('journeyId');
     const change = (name: string, version: number) =>
-      mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(name) }, version);
+      mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(mesh, name) }, version);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     await page.getByRole('button', { name: saying('journey:receiver') }).click();
     await page.getByText('Day desk').waitFor();
@@ -1078,6 +1082,131 @@ describe('what decides who helps at the destination, in the console', () => {
     }
     await news.waitFor({ state: 'detached' });
     await page.context().close();
+  });
+
+  describe('what could not be read does not pass for "all is well"', () => {
+    const reasons = 'Every safeguard is satisfied.';
+    let caseRef: string;
+    let page: Page;
+    /** With a status after which the console does not try twice more. */
+    const fail = (address: string) =>
+      page.route(address, (route) => route.fulfill({ status: 429, json: { type: 'too-many-requests', title: 'Wait', status: 429 } }));
+    const alter = (address: string, fields: object) =>
+      page.route(address, async (route) => route.fulfill({ json: { ...((await (await route.fetch()).json()) as object), ...fields } }));
+    const said = (key: string) => page.getByText(saying(key)).first();
+    const again = (part: string) => page.locator(`[aria-labelledby=${part}]`).getByRole('button', { name: 'Try again' });
+    const lookAt = (kind: string) => ({
+      lastLooks: [{ kind, personRef: null, outcome: null, checkedAt: null }],
+      obstacles: [{ guard: 'G-12', code: kind }],
+    });
+    const alertOf = (alertId: string, code: string, severity: string) => ({
+      ...{ alertId, code, severity, state: 'open', reasons: [], raisedAt: '2027-03-01T12:00:00.000Z', count: 1 },
+      ...{ caseRef: null, country: null, dueAt: null, acknowledgeBy: null, acknowledgedOrganisation: null, escalatedTo: null },
+    });
+    beforeAll(async () => {
+      caseRef = await ready(consoles.mesh);
+      await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, { outcome: 'approve', reasons }, 1);
+    });
+    afterEach(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
+    afterAll(() => consoles.leaveAll());
+
+    test('grounds of an objection, doubts about a promise, and what the review asks', async () => {
+      page = await consoles.at('sara.senior', '/nowhere');
+      const lodged = { objectionId: randomUUID(), lodgedBy: 'monitor', lodgedAt: consoles.mesh.clock.now() };
+      await alter(`**/api/returns/${caseRef}`, { objections: [{ ...lodged, grounds: null, outcome: null, stands: true }] });
+      await fail('**/api/support-requests?*');
+      await fail('**/api/risk-reviews/*/ways');
+      await show(page, `/returns/${caseRef}/report`);
+      await said('protection:legal.unreadable').waitFor();
+      const confirmedHelp = page.getByText(/: confirmed$/);
+      expect(await page.getByRole('region', { name: saying('papers:support') }).innerText()).toContain('not checked whether');
+      await show(page, `/returns/${caseRef}`);
+      await said('case:stop.unreadable').waitFor();
+      await said('case:safeguards.incomplete').waitFor();
+      await again('support').waitFor();
+      expect([await confirmedHelp.count(), await page.locator('[href="#support"][data-done]').count()]).toEqual([0, 0]);
+      await page.unroute('**/api/risk-reviews/*/ways');
+      await again('safeguards').click();
+      await said('case:safeguards.incomplete').waitFor({ state: 'detached' });
+    });
+
+    test('a flight that was changed behind a last look, to which a no still needs one click', async () => {
+      const { mesh } = consoles;
+      const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo(mesh, 'Day desk'), returns: [caseRef] });
+      page = await consoles.at('olga.officer', '/nowhere');
+      await alter('**/departure', lookAt('papers-and-plan'));
+      await show(page, `/returns/${caseRef}`);
+      const answer = (word: string) => page.getByRole('button', { name: `who will meet them? ${word}` });
+      expect(await answer('Yes').isEnabled()).toBe(true);
+      await mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(mesh, 'Night desk') }, 1);
+      await said('journey:rebooked').waitFor();
+      await show(page, '/nowhere');
+      await show(page, `/returns/${caseRef}`);
+      expect([await answer('Yes').isEnabled(), await answer('No').isEnabled()]).toEqual([false, true]);
+      await said('case:changed.read').click();
+      const [sent] = await Promise.all([page.waitForRequest(/rechecks$/), answer('Yes').click()]);
+      expect(sent.postDataJSON().readJourneys).toEqual([`${body.journeyId}:2`]);
+    });
+
+    test('the last question of a counsellor', async () => {
+      const invited = { userId: `${consoles.mesh.signInIssuer}|konrad.counsellor`, role: 'counsellor' };
+      await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited);
+      page = await consoles.at('konrad.counsellor', '/nowhere');
+      await fail('**/departure');
+      await show(page, `/returns/${caseRef}`);
+      await again('last-word').waitFor();
+    });
+
+    test('quiet hours, and address and topics of a webhook', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      await fail('**/api/subscriptions{,/settings}');
+      await alter('**/api/webhooks', { items: [{ webhookId: randomUUID(), url: null, state: 'active' }] });
+      await page.route('**/api/webhooks/*/test', (route) =>
+        route.fulfill({ status: 409, json: { type: '/problems/address-lost', title: 'Lost', status: 409 } }),
+      );
+      await show(page, '/alerts/settings');
+      const buttons = await page.locator('[aria-labelledby=quiet] [type=submit]').count();
+      await show(page, '/alerts/webhooks');
+      await said('webhooks:url-lost').waitFor();
+      await said('webhooks:test').click();
+      await said('refusals:address-lost').waitFor();
+      expect([buttons, await said('webhooks:sent.nothing').count()]).toEqual([0, 0]);
+    });
+
+    test('the keys of a log, and an entry of the same number in another log', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      const { body } = await consoles.mesh.get('mona.monitor', `/api/audit/intake/entries?subject=${caseRef}`);
+      await page.route('**/api/audit/*/entries*', (route) => route.fulfill({ json: { items: body.items.slice(-1) } }));
+      await fail('**/checkpoints?*');
+      await show(page, '/record');
+      const [log, prove] = [page.getByLabel('Part of the record'), said('record:entry.check')];
+      await log.selectOption('issuer');
+      await prove.waitFor();
+      await log.selectOption('intake');
+      await prove.click();
+      await page.getByRole('listitem').getByRole('alert').waitFor();
+      await page.unroute('**/checkpoints?*');
+      await prove.click();
+      await said('record:entry.holds').waitFor();
+      await log.selectOption('issuer');
+      await prove.waitFor();
+    });
+
+    test('the alerts that were open at first, and a critical one in a later portion', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      await fail('**/api/alerts?*');
+      await page.reload();
+      await until(() => page.evaluate<boolean>('performance.getEntries().filter(({ name }) => /alerts.*limit/.test(name)).length > 1'));
+      const trivial = { items: Array.from({ length: 50 }, (_, index) => alertOf(`1${index}`, 'AL-01', 'info')), nextCursor: 'later' };
+      await page.route('**/api/alerts?*', (route) =>
+        route.fulfill({ json: route.request().url().includes('=info') ? trivial : { items: [alertOf('0', 'AL-43', 'critical')] } }),
+      );
+      await hide(page, false);
+      await page.locator('.news').getByText(saying('alerts:AL-43')).waitFor();
+      await show(page, '/alerts');
+      await page.locator('[aria-posinset="1"]').getByText(saying('alerts:AL-43')).waitFor();
+      expect(await page.getByText(saying('alerts:AL-43')).count()).toBe(1);
+    });
   });
 
   test('an alert says in words what it is about, and leads to where its reader acts', async () => {
