@@ -1450,6 +1450,15 @@ describe('under concurrency', () => {
         ),
       'acts',
     ],
+    [
+      'a last look that fails',
+      async (client, file) =>
+        client.query(
+          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', now(), $2)`,
+          [file.returnId, await act(client, file.returnId, 'recheck')],
+        ),
+      'acts',
+    ],
     ['an order that suspends the destination', (client) => orderSuspension(client), 'acts'],
     [
       'a revision',
@@ -1483,6 +1492,26 @@ describe('under concurrency', () => {
     await other.query('COMMIT');
     await expect(approval).resolves.toMatch(/not cleared|current revision/);
     expect(await seen(file)).toMatchObject(NOTHING);
+  });
+
+  test('an order for a destination, and its end, reach a return that was revised while they waited for it', async () => {
+    const [file, other, id] = [await given(), await opener('acts'), randomUUID()];
+    await approve(acts, file);
+    const whileRevised = async (revision: number, write: () => Promise<unknown>): Promise<void> => {
+      await acts.query('BEGIN');
+      await revise(acts, file.returnId, revision, { additive: true });
+      await acts.query('UPDATE planned_return SET revision = $2, next_change_at = NULL WHERE return_id = $1', [file.returnId, revision]);
+      const writing = write();
+      await untilWaitingForLock(outside);
+      await acts.query('COMMIT');
+      await writing;
+    };
+    await whileRevised(2, () => orderSuspension(other, { id }));
+    expect(await seen(file)).toMatchObject({ state: 'suspended' });
+    const end = `INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, 'm', 'The danger there is over at last.', now())`;
+    await whileRevised(3, async () => (await connections.open('super')).query(end, [id]));
+    const woken = await outside.query('SELECT FROM planned_return WHERE return_id = $1 AND next_change_at IS NOT NULL', [file.returnId]);
+    expect(woken.rowCount).toBe(1);
   });
 
   test.each(opens)('the approval commits first: %s that waited suspends it', async (_, open, kind) => {

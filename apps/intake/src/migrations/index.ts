@@ -292,6 +292,7 @@ import { UncalledFunctions1781700900100 } from './1781700900100-uncalled-functio
 import { RelativesJudgedAlike1781800000000 } from './1781800000000-relatives-judged-alike.js';
 import { FailedLookSuspends1781800000100 } from './1781800000100-failed-look-suspends.js';
 import { OvertakenOutcome1781800000200 } from './1781800000200-overtaken-outcome.js';
+import { OrderMeetsRevision1781800000300 } from './1781800000300-order-meets-revision.js';
 import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-taken-back.js';
 import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-signing.js';
 import { AwaitedAfterDiversion1781800300000 } from './1781800300000-awaited-after-diversion.js';
@@ -590,6 +591,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RelativesJudgedAlike1781800000000,
   FailedLookSuspends1781800000100,
   OvertakenOutcome1781800000200,
+  OrderMeetsRevision1781800000300,
   AssessmentTakenBack1781800100000,
   BarredAfterSigning1781800100100,
   AwaitedAfterDiversion1781800300000,
