@@ -61,11 +61,15 @@ export class ReturnViewService {
       const next = { turnOf: turn.whose, ...(await whoMay(tx, found.returnId, turn.about, caller.userId)) };
       const yourTurn = isTurnOf({ userId: caller.userId, roles: found.roles }, next);
       const haltsForOthers = await haltsBarredTo(tx, standing, caller.userId);
+      const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;
+      const isOwn = right === 'return.read' && isShown('return.own-notes', roles);
+      const stops = isOwn ? await stopsOf(tx, standing) : [];
+      // Before what they stand for: relatives are not locked, and no mark may be newer than what is shown.
+      const marks = isOwn ? await marksOf(tx, standing, { state: derived.state, stops, reader: caller.userId }) : [];
       const detail = await loadDetail(tx, found.returnId);
       await keepLook(tx, found.returnId, caller.userId, now);
       const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(found.roles) } };
       await recordAudit(tx, look, now);
-      const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;
       const party = await partyView(tx, found.returnId, detail, roles);
       const lodged = (detail?.objections ?? []).map(({ actId }) => actId);
       const retractable = await retractableBy(tx, caller, found, lodged);
@@ -73,9 +77,6 @@ export class ReturnViewService {
       const papers = isShown('return.evidence-document', roles) ? (detail?.evidence ?? []) : [];
       const written = [...grounds, ...papers.map(({ evidenceId, document }) => ({ actId: evidenceId, sealed: document }))];
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
-      const isOwn = right === 'return.read' && isShown('return.own-notes', roles);
-      const stops = isOwn ? await stopsOf(tx, standing) : [];
-      const marks = isOwn ? await marksOf(tx, standing, { state: derived.state, stops, reader: caller.userId }) : [];
       const filesPapers = !isOwn && rolesFor('return.evidence').some((role) => roles.includes(role));
       const ownEvidence = filesPapers ? await evidenceOfOutsider(tx, caller, found.returnId, detail?.evidence ?? []) : [];
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({

@@ -34,7 +34,7 @@ export class SubjectExportController {
   @Header('cache-control', 'no-store')
   @Allows('person.export')
   @ApiOkResponse({ description: 'exportedAt, files' })
-  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
+  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields', 'revision-changed')
   async portable(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
@@ -50,7 +50,7 @@ export class SubjectExportController {
   @Allows('person.export')
   @ApiProduces('text/html')
   @ApiOkResponse({ description: 'A page without scripts', schema: { type: 'string' } })
-  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
+  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields', 'revision-changed')
   async readable(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
@@ -65,7 +65,7 @@ export class SubjectExportController {
   @Allows('person.export')
   @ApiProduces('application/zip')
   @ApiOkResponse({ description: 'The documents, record.json and record.html', schema: { type: 'string', format: 'binary' } })
-  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
+  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields', 'revision-changed')
   async archive(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,

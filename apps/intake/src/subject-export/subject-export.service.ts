@@ -60,7 +60,8 @@ export class SubjectExportService {
 
   /**
    * The file that is named, and those `also` named. What may be very much is fetched while it is sent; all else is there before anything is
-   * answered. `invalid-fields` 422 where several people are on a file and nobody said which of them it is about.
+   * answered. `invalid-fields` 422 where several people are on a file and nobody said which of them it is about;
+   * `revision-changed` 412 where they change meanwhile.
    */
   async export(caller: Caller, caseRef: string, { also = [], persons = [] }: Asked): Promise<Export> {
     const named = [...new Set([caseRef, ...also])];
@@ -69,7 +70,12 @@ export class SubjectExportService {
     // Whoever is not on any of them, or not any more, is somebody else than those who are.
     if (!persons.every((person) => [...subjects.values()].some(({ personRef }) => personRef === person))) throw notFound();
     const files = [];
-    for (const [each, subject] of subjects) files.push(await this.file(caller, each, subject, named));
+    for (const [each, subject] of subjects) {
+      files.push(await this.file(caller, each, subject, named));
+      await this.transactions.run(caller, async (tx) =>
+        refuseOtherPersons(tx, (await seenCase(tx, caller, each, RIGHT)).returnId, subject),
+      );
+    }
     const at = this.clock.now();
     await this.transactions.run(caller, async (tx) => {
       const detail = { purpose: 'legal-claim', files: files.length };
@@ -188,6 +194,7 @@ export class SubjectExportService {
     const isOwn = ({ evidenceIds, filedAt }: FileView): boolean =>
       isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : areOwn(evidenceIds));
     const documents = async (tx: Tx, returnId: string, after: string | null): Promise<Page<FileView>> => {
+      await refuseOtherPersons(tx, returnId, subject);
       const { items, next } = await this.documents.page(tx, returnId, { takenBack: false, named: true, after });
       return { items: items.filter(isOwn), next };
     };
@@ -314,4 +321,11 @@ async function* answersOf<A>(
     before = begin;
     isMore = lists.some(({ length }) => length === MOST_ON_RECORD);
   }
+}
+
+/** An export is read in many transactions: what they found is hers only while the file is about the same people. */
+async function refuseOtherPersons(tx: Tx, returnId: string, subject: Subject): Promise<void> {
+  const { persons, since } = await personsOnFile(tx, returnId);
+  if (!isDeepStrictEqual(subjectAmong(persons, [subject.personRef ?? ''], since), subject))
+    throw new Problem('revision-changed', 412, 'The persons of the file changed while it was read.');
 }

@@ -7,6 +7,7 @@ import request from 'supertest';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { dayFromNow } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
+import { ReturnViewService } from '../planned-return/return-view.service.js';
 
 let intake: ActingIntake;
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
@@ -271,4 +272,21 @@ test('nor is she given the papers of a companion while her return is a draft', a
   const taken = await textAt('dina.dpo', `${draft.caseRef as string}/subject-export`);
   expect(taken).toMatch(/Elira’s physician.*Everybody’s physician/);
   expect(taken).not.toMatch(/Fatos/);
+});
+
+test('whoever is replaced while her export is put together gets nothing of the next person', async () => {
+  const { caseRef } = (await intake.post('olga.officer', '/api/returns', { persons: [{ identity: personOf('Dora', '1973-02-03') }] })).body;
+  const views = intake.app.get(ReturnViewService);
+  const get = views.get.bind(views);
+  views.get = async (...asked) => {
+    views.get = get;
+    const next = {
+      persons: [{ identity: personOf('Edita', '1994-05-06') }],
+      placesOfRisk: [{ place: 'AL-02', reason: 'Edita’s recruiter' }],
+    };
+    await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, next, { revision: 1 });
+    return get(...asked);
+  };
+  const { status, text } = await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
+  expect([status, text.includes('Edita')]).toEqual([412, false]);
 });
