@@ -206,7 +206,10 @@ export class PartnerDirectory {
       }
     }
     if (uncounted.size > 0) {
+      const { version } = this;
       const { readTo, months } = await countersOf(tx, [...uncounted], today);
+      // Another request has followed a change meanwhile, which empties the counters of its partners.
+      if (version !== this.version) return this.countNew(tx, destinations.values(), today);
       this.keepCounters(months);
       // Where this reading is older than what others have read, the next one begins there.
       if (this.countersReadTo === '' || BigInt(readTo) < BigInt(this.countersReadTo)) this.countersReadTo = readTo;

@@ -1,5 +1,6 @@
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import { PartnerHarness } from '../../test/harness.js';
 import { PartnerDirectory } from './partner-directory.service.js';
 
@@ -57,4 +58,30 @@ test('countries are named once where somebody has changed, and not for what conf
   await service.db.query(`UPDATE partner SET languages = '{ro,sq}' WHERE partner_id = $1`, [partnerId]);
   await follow(directory);
   expect(directory.takeChanged()).toEqual(['MD']);
+});
+
+test('a partner that changes while another is counted is counted again', async () => {
+  const directory = newDirectory();
+  const { partnerId } = await service.partner('ngo-harbour');
+  await service.db.query(
+    `INSERT INTO capacity_month (partner_service_id, month, free)
+    SELECT partner_service_id, $1, array_fill(0, ARRAY[31]) FROM partner_service`,
+    [`${service.app.get(Clock).now().toISOString().slice(0, 7)}-01`],
+  );
+  await follow(directory);
+  await service.partner('ngo-lighthouse');
+  const transactions = service.app.get(Transactions);
+  await service.db.query('BEGIN; LOCK capacity_month');
+  const counting = follow(directory);
+  await untilWaitingForLock(service.db);
+  await transactions.run(SYSTEM, async (tx) => {
+    await tx.query(`UPDATE partner SET languages = '{sq}' WHERE partner_id = $1`, [partnerId]);
+  });
+  const following = transactions.run(SYSTEM, (tx) => directory.refresh(tx, []));
+  await until(() => directory.all().some(({ languages }) => languages.join() === 'sq'));
+  await service.db.query('COMMIT');
+  await Promise.all([counting, following]);
+  const reading = newDirectory();
+  await Promise.all([follow(directory), follow(reading)]);
+  expect(known(directory)).toEqual(known(reading));
 });
