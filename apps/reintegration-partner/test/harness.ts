@@ -1,7 +1,9 @@
 import { messageOf, ReturnSubmitted } from '@safeguard/contracts';
 import type { MessageClass } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
-import { baselineEvidence, baselineFacts, emptyTables, testAuditKeyFile, until } from '@safeguard/testing';
+import { baselineEvidence, baselineFacts, emptyTables, testAuditKeyFile, until, untilWaitingForLock } from '@safeguard/testing';
 import type request from 'supertest';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground, User } from '../../../libs/messaging/test/service-harness.js';
@@ -159,6 +161,22 @@ export class PartnerHarness extends ServiceHarness {
   confirm(user: User, requestId: string, body: object = {}, headers: Record<string, string> = {}): Promise<request.Response> {
     const yes = { services: EIGHT, coversFrom: '2027-03-22', coversTo: '2027-03-28', ...body };
     return this.call(user, 'post', `/api/support-requests/${requestId}/confirmation`, yes, headers);
+  }
+
+  asSystem<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
+    return this.app.get(Transactions).run(SYSTEM, work);
+  }
+
+  /** `second` begins before `first` has committed, and waits a minute for one of its locks. */
+  async race(first: (tx: Tx) => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
+    const { waiting } = await this.asSystem(async (tx) => {
+      await first(tx);
+      const begun = { waiting: second() };
+      await untilWaitingForLock(this.db);
+      this.clock.advance({ minutes: 1 });
+      return begun;
+    });
+    await waiting;
   }
 
   /** Does what is due at the test's time. */

@@ -25,6 +25,8 @@ import { until } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
+import { ReturnEventService } from '../return-event/return-event.service.js';
+import { IntakeFactsService } from '../support-request/intake-facts.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { RestoreService } from './restore.service.js';
 
@@ -2024,4 +2026,31 @@ test('a confirmation that is being used does not lapse while the person travels'
   service.clock.set('2027-04-10T09:00:00.000Z');
   await service.due();
   expect(await service.rows('SELECT state FROM confirmation WHERE case_ref = $1', [caseRef])).toEqual([{ state: 'standing' }]);
+});
+
+describe('at the same moment', () => {
+  test('a revision that waits for her removal asks for the day on which she left', async () => {
+    const known = facts();
+    await service.requested(known);
+    await service.race(
+      (tx) => service.app.get(ReturnEventService).depart(tx, [departed(known.caseRef, { outside: true })]),
+      () => service.requested(facts({ caseRef: known.caseRef, revision: 2 })),
+    );
+    expect(await service.rows('SELECT left_on::text FROM support_request WHERE revision = 2')).toEqual([{ left_on: '2027-03-23' }]);
+  });
+
+  test.each([
+    [[[2, 4]], true],
+    [[[4], [2]], true],
+    [[[3], [4], [2]], false],
+    [[[4], [2], [3]], false],
+    [[[3, 4], [2]], false],
+  ])('her last word on visits counts, of no (2), yes (3) and none (4) in batches %j', async (batches, declined) => {
+    const caseRef = await onTheWay();
+    const says = (revision: number) =>
+      facts({ caseRef, revision, facts: { ...facts().facts, monitoringChoice: ['declined', 'accepted'][revision - 2] ?? 'unknown' } });
+    for (const batch of batches) await service.asSystem((tx) => service.app.get(IntakeFactsService).ask(tx, batch.map(says)));
+    expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
+    if (declined) await alarm(caseRef, 'AL-44');
+  });
 });

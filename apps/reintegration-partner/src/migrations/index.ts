@@ -73,6 +73,7 @@ import { PartnerWords1781500200000 } from './1781500200000-partner-words.js';
 import { StillMissed1781500300000 } from './1781500300000-still-missed.js';
 import { OnceVetted1781600100000 } from './1781600100000-once-vetted.js';
 import { RefusalNamed1781600400000 } from './1781600400000-refusal-named.js';
+import { LastChoice1781800200000 } from './1781800200000-last-choice.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -156,4 +157,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OnceVetted1781600100000,
   RefusalNamed1781600400000,
   SystemOrNot1781700600000,
+  LastChoice1781800200000,
 ];

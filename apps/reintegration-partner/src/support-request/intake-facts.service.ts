@@ -19,7 +19,7 @@ import { moveOffers } from './offer.queries.js';
 import { partnersAsked } from './plan-request.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { SupportCaseService } from './support-case.service.js';
-import { insertRequests, readCases, upsertCases } from './support-case.queries.js';
+import { insertRequests, noteChoices, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
 import { DoubtService } from './doubt.service.js';
@@ -63,6 +63,7 @@ export class IntakeFactsService {
       authority: record.authority,
       revision: record.revision,
       refusedRevision: record.refusedRevision ?? null,
+      choiceRevision: hasChoice(record) ? record.revision : 0,
       recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);
@@ -70,6 +71,8 @@ export class IntakeFactsService {
       const onRecord = upserted.get(draft.caseRef);
       return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];
     });
+    const newest = new Set(current.map(({ record }) => record));
+    await this.followChoices(tx, newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record)));
     if (current.length === 0) return;
     const revised = current.filter((draft) => draft.requestVersion > 1);
     const before =
@@ -161,6 +164,15 @@ export class IntakeFactsService {
     await this.doubts.ask(tx, doubted, at, toWrite);
   }
 
+  /** Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it. */
+  private async followChoices(tx: Tx, superseded: readonly FactsOnRecord[]): Promise<void> {
+    const choices = new Map(superseded.map(({ caseRef, facts }) => [caseRef.toLowerCase(), facts.monitoringChoice]));
+    const abroad = await noteChoices(tx, superseded);
+    const whoHas = (choice: string): string[] => abroad.filter((caseRef) => choices.get(caseRef) === choice);
+    await this.followUps.decline(tx, whoHas('declined'));
+    await this.followUps.resume(tx, whoHas('accepted'));
+  }
+
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
     const record = withAgeAsProven(revised, known.need);
     const required = this.catalogues.required(record);
@@ -180,3 +192,5 @@ export class IntakeFactsService {
 }
 
 const isLater = (record: FactsOnRecord, than: FactsOnRecord): boolean => record.revision > than.revision;
+
+const hasChoice = ({ facts }: FactsOnRecord): boolean => facts.monitoringChoice === 'accepted' || facts.monitoringChoice === 'declined';

@@ -9,6 +9,8 @@ export interface CaseUpsert {
   readonly authority: string;
   readonly revision: number;
   readonly refusedRevision: number | null;
+  /** The revision, if it says yes or no to visits; else 0. */
+  readonly choiceRevision: number;
   readonly recordedAt: string;
   readonly requestId: string;
 }
@@ -41,22 +43,49 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
-    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, revised_at, request_version, support_request_id)
-     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."recordedAt", 1, r."requestId"
-     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer, "recordedAt" timestamptz, "requestId" uuid)
+    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, choice_revision, revised_at, request_version, support_request_id)
+     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."choiceRevision", r."recordedAt", 1, r."requestId"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer,
+       "choiceRevision" integer, "recordedAt" timestamptz, "requestId" uuid)
      -- Of an erased person nothing is kept that arrives late, or again.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
        authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
        support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision,
+       choice_revision = greatest(coalesce(c.choice_revision, c.revision), excluded.choice_revision),
        phase = CASE WHEN c.phase = 'refused' AND coalesce(excluded.refused_revision, excluded.revision) > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
-     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
-       ${ARRIVES_BY} AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, NULL AS "leftOn",
+       NULL AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
-  return new Map(upserted.map((row) => [row.caseRef, row]));
+  const left = await daysOfLeaving(tx, upserted.flatMap(({ caseRef, phase }) => (phase === 'departed' ? [caseRef] : [])));
+  return new Map(upserted.map((row) => [row.caseRef, { ...row, ...left.get(row.caseRef) }]));
+}
+
+type DaysOfLeaving = Pick<CaseUpserted, 'caseRef' | 'leftOn' | 'arrivesBy'>;
+
+/** By itself: a statement that has waited for the lock of a departure sees its phase, and not its arrival. */
+async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, DaysOfLeaving>> {
+  if (caseRefs.length === 0) return new Map();
+  const rows = await tx.query<DaysOfLeaving[]>(
+    `SELECT c.case_ref AS "caseRef", ${LEFT_ON}::text AS "leftOn", ${ARRIVES_BY} AS "arrivesBy" FROM support_case c WHERE c.case_ref = ANY ($1)`,
+    [caseRefs],
+  );
+  return new Map(rows.map((row) => [row.caseRef, row]));
+}
+
+/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers for whom it is the last word since they left. */
+export async function noteChoices(tx: Tx, said: readonly Pick<CaseUpsert, 'caseRef' | 'revision'>[]): Promise<string[]> {
+  if (said.length === 0) return [];
+  const [noted] = await tx.query<[{ caseRef: string; isAbroad: boolean }[], number]>(
+    `UPDATE support_case c SET choice_revision = r.revision FROM unnest($1::uuid[], $2::integer[]) AS r (case_ref, revision)
+     WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
+     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AND r.revision >= c.event_revision AS "isAbroad"`,
+    [said.map(({ caseRef }) => caseRef), said.map(({ revision }) => revision)],
+  );
+  return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
 }
 
 export type PhaseEvent = {
