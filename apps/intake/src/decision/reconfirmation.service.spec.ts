@@ -15,7 +15,7 @@ import {
 } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import {
   act as recordAct,
@@ -280,6 +280,19 @@ describe('a partner that is out of the case', () => {
       return intake.stateOf(file);
     };
     expect([await after(again.lastOutAt), await after(inMinutes(2))]).toEqual(['approved', 'suspended']);
+  });
+
+  test('is barred while the case is locked: the alert is dated after whatever was said of it meanwhile', async () => {
+    const [file, other] = [await approvedOn('partner'), await intake.outside.connect()];
+    await other.query('BEGIN');
+    await other.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
+    const barring = bar(file);
+    await untilWaitingForLock(intake.outside);
+    intake.clock.advance({ minutes: 1 });
+    await other.query('COMMIT');
+    other.release();
+    await barring;
+    expect(await intake.alert('AL-39', file)).toMatchObject({ at: intake.clock.now().toISOString() });
   });
 
   test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {

@@ -54,8 +54,9 @@ export class AnswerService {
     write: RecordAnswers<T>,
     afterwards?: (tx: Tx, cases: readonly DerivedCase[], at: Date) => Promise<void>,
   ): Promise<void> {
+    const found = await write(tx, answers, this.clock.now());
+    // The time under the lock of the cases: of an alert and its end the later one counts.
     const at = this.clock.now();
-    const found = await write(tx, answers, at);
     const unknown = unknownCases(
       answers.map(({ caseRef }) => caseRef),
       found,

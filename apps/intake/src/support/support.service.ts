@@ -59,10 +59,9 @@ export class SupportService {
     mayBeOfLead: (message: T) => boolean,
   ): Promise<void> {
     const ids = batch.flatMap(({ data }) => (mayBeOfLead(data) ? [data.confirmationId] : []));
-    return this.answers.record(batch, write, async (tx, cases) => {
+    return this.answers.record(batch, write, async (tx, cases, at) => {
       const standings = cases.map(({ standing }) => standing);
-      // The time under the lock of the cases: of an alert and its end the later one counts.
-      await this.outbox.add(tx, await leadChanged(tx, ids, standings, this.clock.now()));
+      await this.outbox.add(tx, await leadChanged(tx, ids, standings, at));
     });
   }
 
@@ -72,10 +71,10 @@ export class SupportService {
 
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
-      const at = this.clock.now();
-      const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
-      const halted = (await followPartnersOut(tx, outs, at)).map(({ return_id }) => return_id);
+            const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
+      const halted = (await followPartnersOut(tx, outs, this.clock.now())).map(({ return_id }) => return_id);
       await followPartnersBack(tx, backs);
+const at = this.clock.now();
       for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
     });
   }
@@ -94,8 +93,8 @@ export class SupportService {
   async saidToBeOut(caseRef: string, partnerIds: readonly string[], lastOutAt?: string): Promise<void> {
     if (partnerIds.length === 0) return;
     await this.projections.run(SYSTEM, async (tx) => {
-      const at = this.clock.now();
-      const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), at);
+            const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), this.clock.now());
+const at = this.clock.now();
       for (const { return_id } of halted) await this.states.rederive(tx, [return_id], at);
     });
   }

@@ -2053,4 +2053,27 @@ describe('at the same moment', () => {
     expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
     if (declined) await alarm(caseRef, 'AL-44');
   });
+
+  test('a loss is dated after whatever it waited for, which may have ended the same alert', async () => {
+    const known = facts();
+    await service.partner('ngo-harbour');
+    const { requestId } = await service.requested(known);
+    await service.confirm(COORDINATOR, requestId);
+    await service.race(
+      (tx) => tx.query('SELECT FROM support_case FOR UPDATE'),
+      () => service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' }),
+    );
+    expect((await alarm(known.caseRef, 'AL-10')).at).toBe(service.clock.now().toISOString());
+  });
+
+  test('that she was met ends the alarm which was raised while the report waited', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await service.race(
+      (tx) => tx.query(`UPDATE arrival SET state = 'missed', warned = 1`),
+      () => arrive(caseRef, { condition: 'safe', at: LANDS }),
+    );
+    const { at } = await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-17') && dedupeKey.includes(caseRef));
+    expect(at).toBe(service.clock.now().toISOString());
+  });
 });

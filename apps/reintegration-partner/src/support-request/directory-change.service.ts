@@ -41,18 +41,19 @@ export class DirectoryChangeService {
       const at = this.clock.now();
       await this.directory.refresh(tx, []);
       const current = `${this.directory.currentVersion} ${dayOf(at)} ${portions.except.join()}`;
-      return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, at, portions) };
+      return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, dayOf(at), portions) };
     });
     if (!portions.mayBeMore) this.followed = now;
     return found;
   }
 
-  private async endSome(tx: Tx, at: Date, portions: Portions): Promise<number> {
-    const partners = this.directory.all().filter((partner) => partnerObstacles(partner, dayOf(at)).length > 0);
+  private async endSome(tx: Tx, today: string, portions: Portions): Promise<number> {
+    const partners = this.directory.all().filter((partner) => partnerObstacles(partner, today).length > 0);
     const ids = [...new Set(partners.map((partner) => partner.partnerId))];
     const found = await portions.take(PORTION, (portion) => casesWithoutGround(tx, ids, portion));
     const refs = [...new Set(found.map((row) => row.caseRef))];
     const cases = [...(await this.cases.lock(tx, refs)).values()];
+    const at = this.clock.now();
     const theirs = cases.flatMap((each) => each.offers.filter((offer) => ids.includes(offer.partnerId)));
     await this.cases.settle(
       tx,
@@ -81,7 +82,7 @@ export class DirectoryChangeService {
     const outgrown = [...(await this.cases.read(tx, refs)).values()]
       .filter((each) => each.confirmations.some((promise) => !this.cases.canKeep(promise, each, dayOf(at))))
       .map(({ caseRef }) => caseRef);
-    if (outgrown.length > 0) await this.cases.replan(tx, [...(await this.cases.lock(tx, outgrown)).values()], at);
+    if (outgrown.length > 0) await this.cases.replan(tx, [...(await this.cases.lock(tx, outgrown)).values()], this.clock.now());
     return portions.mayBeMore ? refs.at(-1) : undefined;
   }
 
@@ -99,7 +100,7 @@ export class DirectoryChangeService {
     const refs = (await portions.take(PORTION, (portion) => unservedCases(tx, countries, dayOf(at), after, portion))).map(
       (row) => row.caseRef,
     );
-    await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], at);
+    await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], this.clock.now());
     if (portions.mayBeMore) return refs.at(-1);
     const cleared = await clearDestinations(tx, dayOf(at));
     await this.outbox.add(

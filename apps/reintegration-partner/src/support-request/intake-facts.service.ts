@@ -51,8 +51,7 @@ export class IntakeFactsService {
   }
 
   private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
-    const at = this.clock.now();
-    const drafts = newestOfEachCase(records, isLater).map((record) => ({
+        const drafts = newestOfEachCase(records, isLater).map((record) => ({
       record,
       caseRef: record.caseRef.toLowerCase(),
       requestId: newId(),
@@ -67,6 +66,7 @@ export class IntakeFactsService {
       recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);
+const at = this.clock.now();
     const current = drafts.flatMap((draft) => {
       const onRecord = upserted.get(draft.caseRef);
       return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];

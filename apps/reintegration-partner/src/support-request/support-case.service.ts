@@ -54,6 +54,7 @@ export class SupportCaseService {
     private readonly outbox: Outbox,
   ) {}
 
+  /** Take the time afterwards: of an alert and its end the later one counts, and whoever held the lock may have said either. */
   lock(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
     return asSystem(tx, () => lockCases(tx, caseRefs));
   }
