@@ -4,6 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
+import { BY_LIAISON } from '../support-request/support-case.js';
 
 export interface ArrivalRow {
   readonly caseRef: string;
@@ -53,10 +54,10 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
   await tx.query(
     `INSERT INTO arrival AS a (case_ref, authority, country, partner_id, organisation, by_liaison, departed_at, scheduled_arrival_at,
        outside, more_follow_ups, monitoring_declined, state, due_at)
-     SELECT "caseRef", authority, country, "partnerId", organisation, "byLiaison", "departedAt", "scheduledArrivalAt", outside,
+     SELECT "caseRef", authority, country, "partnerId", organisation, ${BY_LIAISON}, "departedAt", "scheduledArrivalAt", outside,
        "moreFollowUps", "monitoringDeclined", 'expected', "dueAt"
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "partnerId" uuid, organisation text,
-       "byLiaison" boolean, "departedAt" timestamptz, "scheduledArrivalAt" timestamptz, outside boolean, "moreFollowUps" boolean,
+       "departedAt" timestamptz, "scheduledArrivalAt" timestamptz, outside boolean, "moreFollowUps" boolean,
        "monitoringDeclined" boolean, "dueAt" timestamptz)
      ON CONFLICT (case_ref) DO UPDATE SET authority = excluded.authority, country = excluded.country, partner_id = excluded.partner_id,
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
@@ -101,16 +102,16 @@ export function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
   if (led.length === 0) return Promise.resolve([]);
   return tx.query<HandedOver[]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb)
-         AS r ("caseRef" uuid, "partnerId" uuid, organisation text, "byLiaison" boolean)),
-       changed AS (UPDATE arrival a SET partner_id = r."partnerId", organisation = r.organisation, by_liaison = r."byLiaison"
+         AS r ("caseRef" uuid, "partnerId" uuid, organisation text)),
+       changed AS (UPDATE arrival a SET partner_id = r."partnerId", organisation = r.organisation, by_liaison = ${BY_LIAISON}
          FROM r JOIN arrival b ON b.case_ref = r."caseRef"
          -- Named once more: a record set is taken for a hundred rows, for which reading all arrivals looks cheaper.
          WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
-           AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) RETURNING r.*, b.partner_id AS before),
+           AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) RETURNING r.*, a.by_liaison, b.partner_id AS before),
        visits AS (UPDATE follow_up f SET
            partner_id = CASE WHEN f.state = 'recorded' THEN f.partner_id ELSE r."partnerId" END,
            organisation = CASE WHEN f.state = 'recorded' THEN NULL ELSE r.organisation END,
-           by_liaison = f.state <> 'recorded' AND r."byLiaison"
+           by_liaison = f.state <> 'recorded' AND r.by_liaison
          FROM changed r WHERE f.case_ref = r."caseRef")
      SELECT "caseRef", before AS "from", "partnerId" AS "to" FROM changed`,
     [JSON.stringify(led), led.map(({ caseRef }) => caseRef)],

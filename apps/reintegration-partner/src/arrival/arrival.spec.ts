@@ -2076,4 +2076,16 @@ describe('at the same moment', () => {
     const { at } = await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-17') && dedupeKey.includes(caseRef));
     expect(at).toBe(service.clock.now().toISOString());
   });
+
+  test.each(['offer', 'arrival'])('liaisons get the %s that is written while its partner loses its account', async (table) => {
+    const known = facts();
+    await service.partner('ngo-harbour');
+    if (table === 'arrival') await service.confirm(COORDINATOR, (await service.requested(known)).requestId);
+    const depart = () => service.asSystem((tx) => service.app.get(ReturnEventService).depart(tx, [departed(known.caseRef)]));
+    await service.race(
+      (tx) => tx.query('UPDATE partner SET has_account = false'),
+      table === 'offer' ? () => service.requested(known) : depart,
+    );
+    expect(await service.rows(`SELECT by_liaison FROM ${table}`)).toEqual([{ by_liaison: true }]);
+  });
 });

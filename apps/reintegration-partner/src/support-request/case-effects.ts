@@ -5,7 +5,7 @@ import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';
 import { needFromNow } from './need-from-now.js';
 import type { RequestPlan } from './plan-request.js';
-import { housesElsewhere, isAskedByLiaison, isClosed, isLeading } from './support-case.js';
+import { housesElsewhere, isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 import {
   answersIn,
@@ -66,7 +66,6 @@ export interface OfferWrite {
   readonly partnerId: string;
   readonly organisation: string;
   readonly placeId: string;
-  readonly byLiaison: boolean;
   readonly services: readonly ServiceCode[];
   readonly rank: number;
   readonly rankReasons: object;
@@ -86,7 +85,6 @@ export interface Led {
   readonly caseRef: string;
   readonly partnerId: string | null;
   readonly organisation: string | null;
-  readonly byLiaison: boolean;
 }
 
 /** Somebody abroad is looked after by another partner than before; null: by nobody. */
@@ -226,7 +224,6 @@ function offers({ of, plan }: Step, at: Date, answerTimesAt: Surroundings['answe
       partnerId: partner.partnerId,
       organisation: partner.organisation,
       placeId: partner.placeId,
-      byLiaison: !partner.hasAccount,
       services: partner.services,
       rank: partner.rank,
       rankReasons: partner.reasons,
@@ -317,6 +314,5 @@ function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: Surr
 function leads({ of, plan }: Step, effects: Effects): void {
   if (of.phase !== 'departed') return;
   const lead = plan.kept.find(isLeading);
-  const byLiaison = isAskedByLiaison(of, lead?.partnerId);
-  effects.led.push({ caseRef: of.caseRef, partnerId: lead?.partnerId ?? null, organisation: lead?.organisation ?? null, byLiaison });
+  effects.led.push({ caseRef: of.caseRef, partnerId: lead?.partnerId ?? null, organisation: lead?.organisation ?? null });
 }

@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { OfferSettled, OfferWrite } from './case-effects.js';
 import { MUST_LET_GO } from './must-let-go.js';
-import { IS_LIVE } from './support-case.js';
+import { BY_LIAISON, IS_LIVE } from './support-case.js';
 
 /**
  * Asks partners, on the terms their authority pays on now; one that was asked in the case before is asked anew in the same row.
@@ -13,14 +13,14 @@ export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonl
   const written = await tx.query<{ offerId: string; hasContact: boolean }[]>(
     `INSERT INTO offer (offer_id, case_ref, support_request_id, partner_id, organisation, partner_place_id, by_liaison, services, rank,
        rank_reasons, state, offered_at, answer_due_at, due_at, funding)
-     SELECT "offerId", "caseRef", "requestId", "partnerId", organisation, "placeId", "byLiaison", services, rank, "rankReasons", 'open',
+     SELECT "offerId", "caseRef", "requestId", "partnerId", organisation, "placeId", ${BY_LIAISON}, services, rank, "rankReasons", 'open',
        $2, "answerDueAt", "dueAt",
        (SELECT jsonb_build_object('payer', f.payer, 'currency', f.currency, 'most', f.most, 'months', f.months,
            'paidWithinDays', f.paid_within_days)
         FROM support_request q JOIN funding_terms f ON f.authority = q.authority AND f.country IN ('', q.country)
         WHERE q.support_request_id = r."requestId" ORDER BY f.country DESC LIMIT 1)
      FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, "caseRef" uuid, "requestId" uuid, "partnerId" uuid, organisation text,
-       "placeId" uuid, "byLiaison" boolean, services text[], rank integer, "rankReasons" jsonb, "dueAt" timestamptz,
+       "placeId" uuid, services text[], rank integer, "rankReasons" jsonb, "dueAt" timestamptz,
        "answerDueAt" timestamptz)
      ON CONFLICT ON CONSTRAINT offer_once DO UPDATE SET
        support_request_id = excluded.support_request_id, partner_place_id = excluded.partner_place_id,

@@ -148,7 +148,7 @@ export class SupportCaseService {
     // A confirmed arrival outlasts a departure that is taken back. Nobody takes it over then, but who must let go does.
     const unled = cases
       .filter(({ phase }) => phase !== 'departed')
-      .map(({ caseRef }) => ({ caseRef, partnerId: null, organisation: null, byLiaison: false }));
+      .map(({ caseRef }) => ({ caseRef, partnerId: null, organisation: null }));
     await asSystem(tx, async () => {
       await this.effects.carryOut(tx, steps, at);
       await this.arrivals.handOver(tx, unled);
