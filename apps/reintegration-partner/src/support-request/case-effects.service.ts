@@ -3,7 +3,7 @@ import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
@@ -41,6 +41,7 @@ export class CaseEffectsService {
     private readonly directory: PartnerDirectory,
     private readonly arrivals: ArrivalService,
     private readonly outbox: Outbox,
+    private readonly clock: Clock,
   ) {}
 
   /** Writes the plans and what follows from them, set-wise, with the messages that say so. */
@@ -71,7 +72,8 @@ export class CaseEffectsService {
     await markSupportLost(tx, effects.found, false);
     const madeGood = await lostAbroad(tx, effects.found);
     const news = await noteDestinations(tx, effects.nobody, at);
-    const nobody = news.map(({ authority, country, services }) => nobodySuitable(authority, country, services, at));
+    // Not `at`: it may have waited for whoever ended the same alert.
+    const nobody = news.map(({ authority, country, services }) => nobodySuitable(authority, country, services, this.clock.now()));
     await this.outbox.add(tx, [
       ...messages,
       ...effects.messages,

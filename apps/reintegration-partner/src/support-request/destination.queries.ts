@@ -29,16 +29,17 @@ export async function noteDestinations(tx: Tx, notes: readonly DestinationNote[]
 /** Who is there already and lost what was promised needs somebody whenever the days of the journey were. */
 const IS_LEFT_ALONE = `(c.phase = 'departed' AND c.support_lost)`;
 
+const SERVED = `FROM destination_without_partner d WHERE NOT EXISTS (
+  SELECT FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
+  WHERE r.authority = d.authority AND r.country = d.country AND r.nobody_for <> '{}' AND (r.latest >= $1 OR ${IS_LEFT_ALONE})
+    AND c.phase NOT IN ('refused', 'withdrawn'))`;
+
 /** Destinations of which no current request lacks a partner any more: taken off the list, answered so that alerts close. */
 export async function clearDestinations(tx: Tx, today: string): Promise<{ authority: string; country: string }[]> {
-  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(
-    `DELETE FROM destination_without_partner d WHERE NOT EXISTS (
-       SELECT FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
-       WHERE r.authority = d.authority AND r.country = d.country AND r.nobody_for <> '{}' AND (r.latest >= $1 OR ${IS_LEFT_ALONE})
-         AND c.phase NOT IN ('refused', 'withdrawn'))
-     RETURNING d.authority, d.country`,
-    [today],
-  );
+  if ((await tx.query<object[]>(`SELECT ${SERVED}`, [today])).length === 0) return [];
+  // Whoever finds a destination noted already locks no row, and its request is not seen before it commits.
+  await tx.query('LOCK destination_without_partner IN SHARE ROW EXCLUSIVE MODE');
+  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(`DELETE ${SERVED} RETURNING d.authority, d.country`, [today]);
   return rows;
 }
 

@@ -12,7 +12,7 @@ import { casesHeldBy, casesWithoutGround } from './offer.queries.js';
 import { isAnswerable } from './plan-request.js';
 import { SupportCaseService } from './support-case.service.js';
 import { attentionCleared, nobodyKey } from './support-messages.js';
-import { Sweep } from './sweep.js';
+import { SECOND_LOOK_MS, Sweep } from './sweep.js';
 
 const PORTION = 100;
 
@@ -22,10 +22,11 @@ const PORTION = 100;
  */
 @Injectable()
 export class DirectoryChangeService {
-  /** The version and the day for which nobody holds anything without ground, and the cases that were set aside then. */
+  /** The version, the look at it and the day for which nobody holds anything without ground, and the cases that were set aside then. */
   private followed = '';
-  private readonly asking = new Sweep(() => this.directory.takeChanged());
-  private readonly checking = new Sweep(() => this.directory.takeChangedPartners());
+  private newest = { version: '', secondLookAt: 0 };
+  private readonly asking: Sweep;
+  private readonly checking: Sweep;
 
   constructor(
     private readonly transactions: Transactions,
@@ -33,14 +34,20 @@ export class DirectoryChangeService {
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
-  ) {}
+  ) {
+    this.asking = new Sweep(() => directory.takeChanged(), clock);
+    this.checking = new Sweep(() => directory.takeChangedPartners(), clock);
+  }
 
   /** Partners that may not work any more, or moved near a place of risk, lose what they hold and what they are asked. Returns in how many cases. */
   async endIneligible(portions: Portions): Promise<number> {
     const { now, found } = await this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       await this.directory.refresh(tx, []);
-      const current = `${this.directory.currentVersion} ${dayOf(at)} ${portions.except.join()}`;
+      const version = this.directory.currentVersion;
+      if (version !== this.newest.version) this.newest = { version, secondLookAt: at.getTime() + SECOND_LOOK_MS };
+      const look = at.getTime() < this.newest.secondLookAt ? 'first' : 'second';
+      const current = `${version} ${look} ${dayOf(at)} ${portions.except.join()}`;
       return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, dayOf(at), portions) };
     });
     if (!portions.mayBeMore) this.followed = now;
@@ -88,9 +95,12 @@ export class DirectoryChangeService {
 
   /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */
   askNewPartners(portions: Portions): Promise<number> {
-    return this.asking.next(portions, (countries, after) =>
-      this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after, portions)),
-    );
+    return this.asking.next(portions, async (countries, after) => {
+      const last = await this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after, portions));
+      // By itself: it waits for others, who may wait for these cases.
+      if (last === undefined) await this.transactions.run(SYSTEM, (tx) => this.clearServed(tx));
+      return last;
+    });
   }
 
   /** Returns after which case there may be more. */
@@ -101,12 +111,15 @@ export class DirectoryChangeService {
       (row) => row.caseRef,
     );
     await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], this.clock.now());
-    if (portions.mayBeMore) return refs.at(-1);
-    const cleared = await clearDestinations(tx, dayOf(at));
+    return portions.mayBeMore ? refs.at(-1) : undefined;
+  }
+
+  private async clearServed(tx: Tx): Promise<void> {
+    const cleared = await clearDestinations(tx, dayOf(this.clock.now()));
+    const at = this.clock.now();
     await this.outbox.add(
       tx,
       cleared.map(({ authority, country }) => attentionCleared(nobodyKey(authority, country), at)),
     );
-    return undefined;
   }
 }

@@ -7,6 +7,7 @@ import { handOver } from '../arrival/arrival.queries.js';
 import { wantedPartners } from '../partner/wanted-partner.queries.js';
 import { clearDestinations } from './destination.queries.js';
 import { DirectoryChangeService } from './directory-change.service.js';
+import { IntakeFactsService } from './intake-facts.service.js';
 import { casesWithoutGround } from './offer.queries.js';
 
 /** More than one portion. */
@@ -84,6 +85,29 @@ test('a case that cannot be written keeps no other from a new partner or with a 
   };
   await reaches('open', () => service.partner('ngo-harbour'));
   await reaches('released', () => service.db.query(`UPDATE partner SET status = 'suspended'`));
+});
+
+const register = (tx: Tx) => service.app.get(IntakeFactsService).ask(tx, [facts()]);
+
+test.each([
+  ['open', 'MD-BA', 'MD-CU'],
+  ['released', 'MD-CU', 'MD-BA'],
+])('a case that is committed after a change was followed gets a second look: the offer is %s', async (state, before, after) => {
+  await service.partner('ngo-harbour', { place: { regions: [before] } });
+  await service.asSystem(async (tx) => {
+    await register(tx);
+    await service.db.query('UPDATE partner_place SET regions = $1', [[after]]);
+    await service.due();
+  });
+  service.clock.advance({ minutes: 2 });
+  await service.due();
+  expect(await offersThatAre(state)).toBe(1);
+});
+
+test('a destination stays without a partner for a case that is just being written', async () => {
+  await service.db.query(`INSERT INTO destination_without_partner VALUES ('authority-north', 'MD', now())`);
+  await service.race(register, () => service.asSystem((tx) => clearDestinations(tx, TODAY)));
+  expect(await service.rows('SELECT FROM destination_without_partner')).toHaveLength(1);
 });
 
 test('where partners are wanted is known without reading the cases that do not', async () => {
