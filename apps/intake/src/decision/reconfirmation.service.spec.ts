@@ -295,6 +295,21 @@ describe('a partner that is out of the case', () => {
     expect(await intake.alert('AL-39', file)).toMatchObject({ at: intake.clock.now().toISOString() });
   });
 
+  test.each([
+    ['barred', 1, 1],
+    ['barred', -1, 0],
+    ['suspended', 1, 1],
+    ['suspended', -1, 0],
+  ])('is %s %i ms after it was admitted, in one batch: the later word counts', async (how, later, out) => {
+    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+    await bar(file, { partnerIds: [partnerId] });
+    const words = [0, later].map((ms) => ({ admitted: ms === 0, at: new Date(intake.clock.now().getTime() + ms).toISOString() }));
+    const about = { caseRef: file.caseRef, organisations: ['ngo-harbour'], partnerIds: [partnerId] };
+    if (how === 'barred') await support().barsChanged(words.map((word) => received(messageOf(BarsChanged, { ...about, ...word }))));
+    else await support().partnerOut(words.map((word) => received(messageOf(PartnerOut, { country: 'GE', partnerId, ...word }))));
+    expect(await intake.count('partner_heard_out', file)).toBe(out);
+  });
+
   test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {
     const [file, without, partnerIds] = [await intake.given(), await intake.given(), [randomUUID()]];
     for (const each of [file, without]) await bar(each, { partnerIds });

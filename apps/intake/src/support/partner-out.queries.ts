@@ -67,12 +67,20 @@ export async function endLinksUntil(tx: Tx, caseRef: string, askedAt: Date, at: 
   await endPartnersLinks(tx, [{ caseRef, at: askedAt.toISOString() }], 'end-by-suspension', at);
 }
 
+const since = <T extends Pick<Out, 'at'>>(at: string, words: readonly T[]): T[] => words.filter((word) => Date.parse(word.at) >= Date.parse(at));
+
+function withoutBarredAgain({ caseRef, at, partnerIds = [] }: Out, bars: readonly Out[]): Out {
+  const again = since(at, bars).flatMap((bar) => (bar.caseRef === caseRef ? (bar.partnerIds ?? []) : []));
+  return { caseRef, at, partnerIds: partnerIds.filter((partnerId) => !again.includes(partnerId)) };
+}
+
 export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
   const found = await lock(tx, changes);
   const bars = changes.filter(({ organisations }) => organisations.length > 0);
+  const begun = bars.filter(({ admitted }) => admitted !== true);
   await putOut(
     tx,
-    bars.filter(({ admitted }) => admitted !== true),
+    begun,
     'end-by-bar',
     at,
   );
@@ -89,15 +97,16 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   await tx.query(
     `DELETE FROM partner_heard_out h USING unnest($1::uuid[], $2::uuid[]) AS o (case_ref, partner_id) JOIN planned_return p USING (case_ref)
       WHERE h.return_id = p.return_id AND h.partner_id = o.partner_id`,
-    pairs(admissions),
+    pairs(admissions.map((each) => withoutBarredAgain(each, begun))),
   );
   return found;
 }
 
 /** Its next suspension is news again. Where it is barred besides, or this word is late, the next live answer halts the case once more. */
-export async function followPartnersBack(tx: Tx, backs: readonly PartnerOut[]): Promise<void> {
-  if (backs.length === 0) return;
-  await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [backs.flatMap(({ partnerId }) => partnerId ?? [])]);
+export async function followPartnersBack(tx: Tx, backs: readonly PartnerOut[], outs: readonly PartnerOut[]): Promise<void> {
+  const stillBack = backs.filter(({ partnerId, at }) => since(at, outs).every((out) => out.partnerId !== partnerId));
+  if (stillBack.length === 0) return;
+  await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [stillBack.flatMap(({ partnerId }) => partnerId ?? [])]);
 }
 
 /** Any return to that country may have asked it, and so may one whose destination is not known. Answers with the cases it halted. */

@@ -73,7 +73,7 @@ export class SupportService {
     await this.inbox.batch(batch, async (tx, fresh) => {
             const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
       const halted = (await followPartnersOut(tx, outs, this.clock.now())).map(({ return_id }) => return_id);
-      await followPartnersBack(tx, backs);
+      await followPartnersBack(tx, backs, outs);
 const at = this.clock.now();
       for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
     });
