@@ -2089,3 +2089,11 @@ describe('at the same moment', () => {
     expect(await service.rows(`SELECT by_liaison FROM ${table}`)).toEqual([{ by_liaison: true }]);
   });
 });
+
+test.each([
+  ['arrival_condition_known', `UPDATE arrival SET state = 'confirmed', arrived_at = now()`],
+  ['capacity_month_known', 'UPDATE capacity_month SET free[3] = NULL'],
+])('the database lets no null pass for a value: %s', async (constraint, sql) => {
+  await onTheWay();
+  await expect(service.rows(sql)).rejects.toMatchObject({ constraint });
+});

@@ -74,6 +74,7 @@ import { StillMissed1781500300000 } from './1781500300000-still-missed.js';
 import { OnceVetted1781600100000 } from './1781600100000-once-vetted.js';
 import { RefusalNamed1781600400000 } from './1781600400000-refusal-named.js';
 import { LastChoice1781800200000 } from './1781800200000-last-choice.js';
+import { NothingUnknown1781800200001 } from './1781800200001-nothing-unknown.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -158,4 +159,5 @@ export const MIGRATIONS: MigrationClass[] = [
   RefusalNamed1781600400000,
   SystemOrNot1781700600000,
   LastChoice1781800200000,
+  NothingUnknown1781800200001,
 ];
