@@ -283,14 +283,13 @@ describe('a partner that is out of the case', () => {
   });
 
   test('is barred while the case is locked: the alert is dated after whatever was said of it meanwhile', async () => {
-    const [file, other] = [await approvedOn('partner'), await intake.outside.connect()];
-    await other.query('BEGIN');
-    await other.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
+    const file = await approvedOn('partner');
+    await intake.acts.query('BEGIN');
+    await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
     const barring = bar(file);
     await untilWaitingForLock(intake.outside);
-    intake.clock.advance({ minutes: 1 });
-    await other.query('COMMIT');
-    other.release();
+    await intake.clock.advance({ minutes: 1 });
+    await intake.acts.query('COMMIT');
     await barring;
     expect(await intake.alert('AL-39', file)).toMatchObject({ at: intake.clock.now().toISOString() });
   });

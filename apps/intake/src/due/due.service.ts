@@ -27,7 +27,7 @@ export class DueService {
     return this.transactions.run(SYSTEM, async (tx) => {
       const now = this.clock.now();
       const ids = (await portions.take(BATCH, (portion) => takeDueReturns(tx, among, now, portion))).map(({ returnId }) => returnId);
-      await this.derive(tx, ids, now);
+      await this.derive(tx, ids, this.clock.now());
       return ids.length;
     });
   }

@@ -119,11 +119,11 @@ export class JourneyPlanningService {
   }
 
   private async write(tx: Tx, caller: Caller, journeyId: string, planned: Planned): Promise<JourneyHours> {
-    const now = this.clock.now();
     const { kind, before, legs, noShow } = planned;
-    const hours = this.plannedHours(planned, now);
+    const hours = this.plannedHours(planned, this.clock.now());
     const standings = new Map<string, CaseStanding>();
     for (const of of concernedBy(planned.returns, before)) standings.set(of.caseRef, await this.cases.lock(tx, caller, of));
+    const now = this.clock.now();
     const affected = noShow === undefined ? [...standings.values()] : [stayedBehind(standings.get(noShow), hours.departsAt, now)];
     const goesOn = noShow !== undefined && planned.returns.length > 1;
     const returns = planned.returns.filter((caseRef) => !goesOn || caseRef !== noShow);
