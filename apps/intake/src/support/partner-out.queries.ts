@@ -67,7 +67,8 @@ export async function endLinksUntil(tx: Tx, caseRef: string, askedAt: Date, at: 
   await endPartnersLinks(tx, [{ caseRef, at: askedAt.toISOString() }], 'end-by-suspension', at);
 }
 
-const since = <T extends Pick<Out, 'at'>>(at: string, words: readonly T[]): T[] => words.filter((word) => Date.parse(word.at) >= Date.parse(at));
+const since = <T extends Pick<Out, 'at'>>(at: string, words: readonly T[]): T[] =>
+  words.filter((word) => Date.parse(word.at) >= Date.parse(at));
 
 function withoutBarredAgain({ caseRef, at, partnerIds = [] }: Out, bars: readonly Out[]): Out {
   const again = since(at, bars).flatMap((bar) => (bar.caseRef === caseRef ? (bar.partnerIds ?? []) : []));
@@ -78,12 +79,7 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   const found = await lock(tx, changes);
   const bars = changes.filter(({ organisations }) => organisations.length > 0);
   const begun = bars.filter(({ admitted }) => admitted !== true);
-  await putOut(
-    tx,
-    begun,
-    'end-by-bar',
-    at,
-  );
+  await putOut(tx, begun, 'end-by-bar', at);
   const admissions = changes.filter(({ admitted }) => admitted === true);
   if (admissions.length === 0) return found;
   // Word of an admission may overtake that of another partner's bar.
@@ -106,7 +102,9 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
 export async function followPartnersBack(tx: Tx, backs: readonly PartnerOut[], outs: readonly PartnerOut[]): Promise<void> {
   const stillBack = backs.filter(({ partnerId, at }) => since(at, outs).every((out) => out.partnerId !== partnerId));
   if (stillBack.length === 0) return;
-  await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [stillBack.flatMap(({ partnerId }) => partnerId ?? [])]);
+  await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [
+    stillBack.flatMap(({ partnerId }) => partnerId ?? []),
+  ]);
 }
 
 /** Any return to that country may have asked it, and so may one whose destination is not known. Answers with the cases it halted. */

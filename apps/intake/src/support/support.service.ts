@@ -71,10 +71,10 @@ export class SupportService {
 
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
-            const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
+      const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
       const halted = (await followPartnersOut(tx, outs, this.clock.now())).map(({ return_id }) => return_id);
       await followPartnersBack(tx, backs, outs);
-const at = this.clock.now();
+      const at = this.clock.now();
       for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
     });
   }
@@ -93,8 +93,8 @@ const at = this.clock.now();
   async saidToBeOut(caseRef: string, partnerIds: readonly string[], lastOutAt?: string): Promise<void> {
     if (partnerIds.length === 0) return;
     await this.projections.run(SYSTEM, async (tx) => {
-            const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), this.clock.now());
-const at = this.clock.now();
+      const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), this.clock.now());
+      const at = this.clock.now();
       for (const { return_id } of halted) await this.states.rederive(tx, [return_id], at);
     });
   }

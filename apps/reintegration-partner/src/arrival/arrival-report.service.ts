@@ -35,8 +35,8 @@ export class ArrivalReportService {
   record(caller: Caller, caseRef: string, sent: ArrivalDto): Promise<ArrivalView> {
     const said = withWorry(sent);
     return this.transactions.answer(caller, async (tx) => {
-            const arrival = await lockArrival(tx, caseRef.toLowerCase());
-const now = this.clock.now();
+      const arrival = await lockArrival(tx, caseRef.toLowerCase());
+      const now = this.clock.now();
       const partnerId = arrival?.partnerId ?? null;
       const isOut = arrival?.state === 'called-off' && (await asSystem(tx, () => isLetGo(tx, arrival.caseRef)));
       if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {

@@ -2073,7 +2073,10 @@ describe('at the same moment', () => {
       (tx) => tx.query(`UPDATE arrival SET state = 'missed', warned = 1`),
       () => arrive(caseRef, { condition: 'safe', at: LANDS }),
     );
-    const { at } = await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-17') && dedupeKey.includes(caseRef));
+    const { at } = await service.expectLeft(
+      AttentionCleared,
+      ({ dedupeKey }) => dedupeKey.startsWith('AL-17') && dedupeKey.includes(caseRef),
+    );
     expect(at).toBe(service.clock.now().toISOString());
   });
 

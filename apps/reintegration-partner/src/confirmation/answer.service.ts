@@ -74,12 +74,12 @@ export class AnswerService {
   /** Declines all or some of the services asked for; whoever is next is asked in the same transaction. */
   decline(caller: Caller, requestId: string, dto: DeclineDto): Promise<{ supportRequestId: string; declined: readonly string[] }> {
     return this.transactions.answer(caller, async (tx) => {
-            const isExcluded = dto.reason === EXCLUDING;
+      const isExcluded = dto.reason === EXCLUDING;
       const { each, offer } = await askedCase(tx, this.cases, requestId, {
         ...answering(caller, dto.onBehalf),
         statesConflict: isExcluded,
       });
-const at = this.clock.now();
+      const at = this.clock.now();
       const declined = isExcluded ? offer.services : (dto.services ?? offer.services);
       const own = each.confirmations.filter((confirmation) => confirmation.partnerId === offer.partnerId);
       if (!isExcluded) {
@@ -106,12 +106,12 @@ const at = this.clock.now();
    */
   withdraw(caller: Caller, requestId: string, dto: WithdrawalDto): Promise<{ supportRequestId: string; withdrawn: readonly string[] }> {
     return this.transactions.answer(caller, async (tx) => {
-            const isExcluded = dto.reason === EXCLUDING;
+      const isExcluded = dto.reason === EXCLUDING;
       const { each, offer } = await askedCase(tx, this.cases, requestId, {
         ...answering(caller, dto.onBehalf),
         statesConflict: isExcluded,
       });
-const at = this.clock.now();
+      const at = this.clock.now();
       const own = isExcluded ? each.confirmations.filter(({ partnerId }) => partnerId === offer.partnerId) : ownConfirmations(each, offer);
       // Before others are sought: its last offer may name none of what it gives up, and would let it be asked for that.
       if (isExcluded) {
@@ -219,8 +219,8 @@ const at = this.clock.now();
     const recorder = await this.transactions.run(caller, (tx) => recorderOf(tx, confirmationId));
     const isSecond = recorder === undefined || (await this.eyes.areTwo(recorder, caller));
     return this.transactions.answer(caller, async (tx) => {
-            const each = await caseOfRequest(tx, this.cases, requestId);
-const at = this.clock.now();
+      const each = await caseOfRequest(tx, this.cases, requestId);
+      const at = this.clock.now();
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       if (each === undefined || confirmation === undefined) throw neverAsked();
       if (confirmation.state !== 'awaiting-call-back')

@@ -83,8 +83,8 @@ export class ConfirmationService {
     const [first] = entries;
     if (first === undefined) return [];
     return this.transactions.run(first.caller, async (tx) => {
-            const { cases, found, capacities } = await asSystem(tx, () => this.gather(tx, entries));
-const at = this.clock.now();
+      const { cases, found, capacities } = await asSystem(tx, () => this.gather(tx, entries));
+      const at = this.clock.now();
       const outcomes = found.map((each) => ('error' in each ? each : this.take(each, capacities, at)));
       const accepted = outcomes.filter((outcome): outcome is Accepted => 'write' in outcome);
       const causes = accepted.map(({ write, entry }) => ({ subject: write.caseRef, trace: entry.trace }));

@@ -83,11 +83,11 @@ export class FollowUpService {
     const against = contradiction(dto);
     if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
     return this.transactions.answer(caller, async (tx) => {
-            const caseRef = await asSystem(tx, () => caseOfFollowUp(tx, followUpId));
+      const caseRef = await asSystem(tx, () => caseOfFollowUp(tx, followUpId));
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });
-const at = this.clock.now();
+      const at = this.clock.now();
       await asSystem(tx, () => refuseRepeat(tx, caseRef, caller.userId, dto));
       const planned = await readFollowUp(tx, followUpId);
       const partnerId = planned?.partnerId ?? null;

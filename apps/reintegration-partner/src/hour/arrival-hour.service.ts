@@ -69,13 +69,13 @@ export class ArrivalHourService {
 
   /** What was accepted before is no word on the new hour; without a journey there is nothing to accept. */
   async ask(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<void> {
-        const newest = newestOfEachCase(changes, isLater);
+    const newest = newestOfEachCase(changes, isLater);
     await meetCases(tx, newest);
     const cases = await this.cases.lock(
       tx,
       newest.map(({ caseRef }) => caseRef),
     );
-const at = this.clock.now();
+    const at = this.clock.now();
     const noted = await noteHours(tx, newest);
     for (const { caseRef, before } of noted.filter(isOther)) {
       const each = cases.get(caseRef);

@@ -27,7 +27,6 @@ function candidate(partnerId: string, overrides: Partial<Candidate> = {}): Candi
   return {
     partnerId,
     organisation: `org-${partnerId}`,
-    hasAccount: true,
     placeId: `place-${partnerId}`,
     country: 'MD',
     regions: [],

@@ -22,7 +22,6 @@ export interface MatchSettings {
 export interface AskedPartner {
   readonly partnerId: string;
   readonly organisation: string;
-  readonly hasAccount: boolean;
   readonly placeId: string;
   readonly services: readonly ServiceCode[];
   /** Position in the ranking, 1 is first. */
@@ -145,11 +144,10 @@ function ask(ranked: readonly SuitablePartner[], coverable: readonly ServiceCode
 }
 
 function asked(partner: SuitablePartner, services: readonly ServiceCode[], rank: number): AskedPartner {
-  const { partnerId, organisation, hasAccount, placeId } = partner.candidate;
+  const { partnerId, organisation, placeId } = partner.candidate;
   return {
     partnerId,
     organisation,
-    hasAccount,
     placeId,
     services,
     rank: rank + 1,

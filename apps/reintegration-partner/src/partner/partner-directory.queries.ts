@@ -39,7 +39,7 @@ type ServiceOfPlace = ServiceRow & {
 /** A row for each place of these partners; null: of all. Put together here: that costs a tenth of what the database takes for it. */
 export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null): Promise<CandidateRow[]> {
   const places = await tx.query<PlaceRow[]>(
-    `SELECT p.partner_id AS "partnerId", p.organisation, p.has_account AS "hasAccount", p.status,
+    `SELECT p.partner_id AS "partnerId", p.organisation, p.status,
        p.vetting_expires_on::text AS "vettingExpiresOn", p.registration_expires_on::text AS "registrationExpiresOn",
        p.code_of_conduct_on::text AS "codeOfConductOn", p.data_protection_until::text AS "dataProtectionUntil",
        p.conflicts, p.conflict_declared_on::text AS "conflictDeclaredOn", p.languages, p.interpreter_paid AS "interpreterPaid",

@@ -39,7 +39,9 @@ export async function clearDestinations(tx: Tx, today: string): Promise<{ author
   if ((await tx.query<object[]>(`SELECT ${SERVED}`, [today])).length === 0) return [];
   // Whoever finds a destination noted already locks no row, and its request is not seen before it commits.
   await tx.query('LOCK destination_without_partner IN SHARE ROW EXCLUSIVE MODE');
-  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(`DELETE ${SERVED} RETURNING d.authority, d.country`, [today]);
+  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(`DELETE ${SERVED} RETURNING d.authority, d.country`, [
+    today,
+  ]);
   return rows;
 }
 

@@ -26,10 +26,10 @@ export class DueSupportService {
   /** Reminds partners, and asks others once T-04 has passed; returns how many cases were due. */
   async passOnSilence(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-            const due = (await portions.take(DUE_BATCH, (portion) => dueOfferCases(tx, this.clock.now(), portion))).map((row) => row.caseRef);
+      const due = (await portions.take(DUE_BATCH, (portion) => dueOfferCases(tx, this.clock.now(), portion))).map((row) => row.caseRef);
       if (due.length === 0) return 0;
       const before = await this.cases.lock(tx, due);
-const at = this.clock.now();
+      const at = this.clock.now();
       const taken = await takeDueOffers(tx, due, at);
       await this.outbox.add(
         tx,
@@ -46,10 +46,12 @@ const at = this.clock.now();
   /** Confirmations past their validity, or not re-affirmed in time, end by themselves (domain reference 8.2). */
   async lapse(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-            const refs = (await portions.take(DUE_BATCH, (portion) => dueConfirmationCases(tx, this.clock.now(), portion))).map((row) => row.caseRef);
+      const refs = (await portions.take(DUE_BATCH, (portion) => dueConfirmationCases(tx, this.clock.now(), portion))).map(
+        (row) => row.caseRef,
+      );
       if (refs.length === 0) return 0;
       const cases = await this.cases.lock(tx, refs);
-const at = this.clock.now();
+      const at = this.clock.now();
       const due = await dueConfirmations(tx, refs, at);
       // A promise that does not count yet is used by nobody, and would keep every other partner from being asked.
       const used = [...cases.values()].flatMap(({ phase, confirmations }) =>

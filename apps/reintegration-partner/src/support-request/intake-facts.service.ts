@@ -51,7 +51,7 @@ export class IntakeFactsService {
   }
 
   private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
-        const drafts = newestOfEachCase(records, isLater).map((record) => ({
+    const drafts = newestOfEachCase(records, isLater).map((record) => ({
       record,
       caseRef: record.caseRef.toLowerCase(),
       requestId: newId(),
@@ -66,13 +66,16 @@ export class IntakeFactsService {
       recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);
-const at = this.clock.now();
+    const at = this.clock.now();
     const current = drafts.flatMap((draft) => {
       const onRecord = upserted.get(draft.caseRef);
       return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];
     });
     const newest = new Set(current.map(({ record }) => record));
-    await this.followChoices(tx, newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record)));
+    await this.followChoices(
+      tx,
+      newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record)),
+    );
     if (current.length === 0) return;
     const revised = current.filter((draft) => draft.requestVersion > 1);
     const before =

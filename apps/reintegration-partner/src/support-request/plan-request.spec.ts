@@ -53,7 +53,6 @@ const find = (_: SupportNeed, wanted: readonly ServiceCode[], notAgain: Readonly
     .map((partnerId) => ({
       partnerId,
       organisation: partnerId,
-      hasAccount: true,
       placeId: 'x',
       services: wanted,
       rank: 1,

@@ -60,7 +60,10 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        NULL AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
-  const left = await daysOfLeaving(tx, upserted.flatMap(({ caseRef, phase }) => (phase === 'departed' ? [caseRef] : [])));
+  const left = await daysOfLeaving(
+    tx,
+    upserted.flatMap(({ caseRef, phase }) => (phase === 'departed' ? [caseRef] : [])),
+  );
   return new Map(upserted.map((row) => [row.caseRef, { ...row, ...left.get(row.caseRef) }]));
 }
 

@@ -11,7 +11,10 @@ export class Sweep {
   private owed = { changed: new Set<string>(), to: new Set<string>() };
   private readonly secondLookAt = new Map<string, number>();
 
-  constructor(private readonly takeChanged: () => readonly string[], private readonly clock: Clock) {}
+  constructor(
+    private readonly takeChanged: () => readonly string[],
+    private readonly clock: Clock,
+  ) {}
 
   /** Returns 1 for a portion, 0 for none. `portion` answers after which case there may be more; one that throws is done again. */
   async next(

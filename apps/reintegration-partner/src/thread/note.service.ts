@@ -58,8 +58,8 @@ export class NoteService {
   private say(caller: Caller, requestId: string, said: Said, onBehalf: QuestionDto['onBehalf'], by?: By): Promise<NoteView> {
     const whose = answering(caller, onBehalf);
     return this.transactions.answer(caller, async (tx) => {
-            const [each] = (await this.cases.lockFor(tx, [requestId.toLowerCase()])).values();
-const at = this.clock.now();
+      const [each] = (await this.cases.lockFor(tx, [requestId.toLowerCase()])).values();
+      const at = this.clock.now();
       const offer = each === undefined ? null : answerableOffer(each.offers, whose);
       if (each === undefined || offer === null) throw notFound();
       if (!isAnswerable(offer)) throw new Problem('already-covered', 409, 'This partner has answered already.');
@@ -108,8 +108,8 @@ const at = this.clock.now();
   /** The partner reads the answer in the same thread and in a letter; its time to answer begins again. */
   answer(caller: Caller, requestId: string, noteId: string, { answer }: NoteAnswerDto): Promise<NoteView> {
     return this.transactions.answer(caller, async (tx) => {
-            const each = await this.ofAuthority(tx, caller, requestId);
-const at = this.clock.now();
+      const each = await this.ofAuthority(tx, caller, requestId);
+      const at = this.clock.now();
       const note = (await notesOfCase(tx, each.caseRef)).find((found) => found.noteId === noteId.toLowerCase());
       if (note === undefined) throw notFound();
       if (note.state !== 'open') throw new Problem('already-answered', 409, 'This was answered already.');
