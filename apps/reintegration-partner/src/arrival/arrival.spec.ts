@@ -70,7 +70,7 @@ const liveAnswer = (caseRef: string) => {
 const lastDanger = async (caseRef: string) => (await liveAnswer(caseRef)).dangers?.[0]?.version;
 
 const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {}) =>
-  messageOf(ReturnDeparted, {
+  messageOf<ReturnDeparted>(ReturnDeparted, {
     caseRef,
     revision: 1,
     version: 7,

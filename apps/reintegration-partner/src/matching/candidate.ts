@@ -37,7 +37,6 @@ export interface PartnerStanding {
 export interface Candidate extends PartnerStanding {
   readonly partnerId: string;
   readonly organisation: string;
-  /** Without an account a liaison answers for it (domain reference 8.2). */
   readonly placeId: string;
   readonly country: string;
   /** ISO 3166-2 regions it serves from there; empty = the whole country. */

@@ -1,5 +1,4 @@
 import { NIL_UUID } from '@safeguard/contracts';
-import type { Clock } from '@safeguard/platform';
 
 /** A case that was planned before a change may be committed after the first look. Twice as long as it may wait for a lock. */
 export const SECOND_LOOK_MS = 120_000;
@@ -13,7 +12,7 @@ export class Sweep {
 
   constructor(
     private readonly takeChanged: () => readonly string[],
-    private readonly clock: Clock,
+    private readonly clock: { now(): Date },
   ) {}
 
   /** Returns 1 for a portion, 0 for none. `portion` answers after which case there may be more; one that throws is done again. */
