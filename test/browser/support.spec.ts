@@ -1293,6 +1293,26 @@ describe('what decides who helps at the destination, in the console', () => {
       await row.getByText(/^Given /).waitFor();
     });
 
+    test('a finding with last year in its date, or one that a paper on file answers, is saved once its day is confirmed', async () => {
+      const { mesh } = consoles;
+      const caseRef = await registered(mesh, baselineCase(mesh));
+      await inState(mesh, caseRef, 'awaiting-support');
+      const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+      await page.getByLabel('Record a document').selectOption('EV-17');
+      await page.getByLabel('What does the document say?').selectOption('adverse');
+      await page.getByLabel('Who issued it?').selectOption('physician');
+      const [date, sure] = [page.getByLabel('Date on the document'), page.getByLabel(/^It really is dated/)];
+      await date.fill(dayFrom(mesh, 0));
+      expect(await sure.count()).toBe(0);
+      await date.fill(dayFrom(mesh, -25));
+      await sure.check();
+      await date.fill(dayFrom(mesh, -365));
+      expect(await sure.and(page.locator(':invalid')).count()).toBe(1);
+      await sure.check();
+      await page.getByRole('button', { name: 'Save the document' }).click();
+      await date.waitFor({ state: 'detached' });
+    });
+
     test('a yes after a no says when it was said, and counts only if that is later; a no is one click, and never dated back', async () => {
       const { mesh } = consoles;
       const caseRef = await registered(mesh, baselineCase(mesh));

@@ -96,7 +96,7 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
             />
             <PaperOutcome {...fields} />
             {kind !== '' && <PaperIssuer {...fields} destination={destination} />}
-            <PaperDates {...fields} />
+            <PaperDates {...fields} onFile={found.flatMap(({ data }) => data?.evidence ?? [])} />
             <PaperPlace {...fields} />
           </Stack>
         </Fieldset>

@@ -123,7 +123,7 @@ export function EvidenceForm(props: Props) {
                 onChange={({ currentTarget }) => keep({ ...typed, isOwn: currentTarget.checked })}
               />
             )}
-            <PaperDates {...fields} />
+            <PaperDates {...fields} onFile={planned.evidence} />
             {typed.outcome === 'favourable' && also.length > 0 && (
               <Checkbox.Group label={t('evidence.also')} value={ticked} onChange={(chosen) => keep({ ...typed, also: chosen })}>
                 <Stack gap="xs" mt="xs">

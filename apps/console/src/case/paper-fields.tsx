@@ -1,10 +1,13 @@
-import { NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
 import { EVIDENCE_ISSUERS, SAYS_UNTIL_WHEN } from '@safeguard/vocabulary/evidence';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../facts/facts.js';
 import { fieldError } from '../refusals/refusal.js';
 import { personsOf } from '../travellers/whom.js';
+import { useFormat } from '../ui/format.js';
+import { isLongAgo } from '../ui/long-ago.js';
 import { IssuingPartner } from './issuing-partner.js';
+import type { PlannedReturn } from './planned-return.js';
 
 /** What is asked of a paper, whether it is filed on one case or on several. */
 export const EMPTY_PAPER = { outcome: '', issuerRole: '', partner: '', partnerId: '', validFrom: '', validUntil: '', document: '' };
@@ -83,11 +86,29 @@ export function PaperIssuer({ destination, ...props }: Props & { readonly destin
   );
 }
 
-export function PaperDates(props: Props) {
+/** A slip in its date would void a finding. Not everybody is shown every paper on file, so an old one is asked about in any case. */
+function mayBeAnswered({ kind, paper: { outcome, validFrom } }: Props, onFile: PlannedReturn['evidence']): boolean {
+  if (outcome !== 'adverse' || validFrom.length !== 'YYYY-MM-DD'.length) return false;
+  return (
+    isLongAgo(validFrom) || onFile.some((other) => other.kind === kind && other.outcome === 'favourable' && other.validFrom > validFrom)
+  );
+}
+
+export function PaperDates({ onFile, ...props }: Props & { readonly onFile: PlannedReturn['evidence'] }) {
   const { t } = useTranslation(['case', 'facts']);
+  const format = useFormat();
+  const { validFrom } = props.paper;
   return (
     <>
       <TextInput {...field(props, 'validFrom')} type="date" label={t('evidence.date')} required />
+      {mayBeAnswered(props, onFile) && (
+        <Checkbox
+          key={validFrom}
+          required
+          label={t('evidence.old', { day: format.dayInWords(validFrom) })}
+          description={t('evidence.old-explained')}
+        />
+      )}
       {SAYS_UNTIL_WHEN.some((each) => each === props.kind) && (
         <TextInput {...field(props, 'validUntil')} type="date" label={t('facts:valid-until')} required={props.kind === 'EV-28'} />
       )}

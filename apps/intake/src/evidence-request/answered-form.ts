@@ -1,3 +1,4 @@
+import { isDay } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { isRegistered, mustBeIndependent } from './linked-kind.js';
 import type { AskedRecord, FieldMessage, PageField } from './request-page.js';
@@ -26,6 +27,15 @@ function said(values: Values, name: PageField): string {
 const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
   asked.persons.map(({ personRef }) => personRef).filter((personRef) => values.get('person')?.includes(personRef));
 
+/**
+ * A favourable paper of a later day answers a finding, so a slip in the year would void it. Asked whatever is on file: the issuer
+ * learns nothing of that.
+ */
+export function dateToConfirm(values: Values, { askedOn }: AskedRecord): string | undefined {
+  const date = said(values, 'date');
+  return said(values, 'outcome') === 'adverse' && isDay(date) && date < askedOn ? date : undefined;
+}
+
 /** What the page asks for and the form leaves out. */
 export function missingFields(values: Values, asked: AskedRecord): Map<PageField, FieldMessage> {
   const needed: PageField[] = ['outcome', 'date', 'name', 'body', 'truth'];
@@ -35,7 +45,10 @@ export function missingFields(values: Values, asked: AskedRecord): Map<PageField
   const missing = needed.filter((name) => (AFFIRMATIONS.includes(name) ? said(values, name) !== 'yes' : said(values, name) === ''));
   // A record that names nobody would concern everybody on the case.
   if (asked.persons.length > 0 && chosenPersons(values, asked).length === 0) missing.push('person');
-  return new Map(missing.map((name) => [name, 'missing']));
+  const mistakes = new Map<PageField, FieldMessage>(missing.map((name) => [name, 'missing']));
+  const old = dateToConfirm(values, asked);
+  if (old !== undefined && said(values, 'confirmedDate') !== old) mistakes.set('confirmedDate', 'oldDate');
+  return mistakes;
 }
 
 export function mistakesOf(problems: readonly FieldProblem[]): Map<PageField, FieldMessage> {

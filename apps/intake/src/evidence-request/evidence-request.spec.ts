@@ -635,6 +635,18 @@ test('an infected file is called so; the answer counts without it, and nobody is
   expect(body).toMatchObject({ type: '/problems/request-over', status: 409, state: 'answered' });
 });
 
+test('a finding with last year in its date is taken once its issuer has confirmed that very day', async () => {
+  const of = await registered();
+  const { link } = await ask(of);
+  const old = { ...signed(of), outcome: 'adverse', date: today(-365) };
+  const asked = { status: 422, text: expect.stringContaining(`name="confirmedDate" value="${old.date}"`) };
+  expect(await fill(link, old)).toMatchObject(asked);
+  expect(await fill(link, { ...old, confirmedDate: today(-364) })).toMatchObject(asked);
+  expect(await fill(link, { ...old, confirmedDate: old.date, name: '' })).toMatchObject(asked);
+  expect((await fill(link, { ...old, confirmedDate: old.date })).status).toBe(200);
+  expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
+});
+
 test('what is missing or wrong is marked on the page, and nothing is recorded until it is right', async () => {
   const of = await registered();
   const { link } = await ask(of);

@@ -17,7 +17,7 @@ import { FieldReading } from '../planned-return/field-reading.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlan } from './another-plan.js';
-import { missingFields, mistakesOf, recordOf } from './answered-form.js';
+import { dateToConfirm, missingFields, mistakesOf, recordOf } from './answered-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import { currentFacts, findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
@@ -138,7 +138,7 @@ export class LinkedAnswerService {
       const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
       if ((await obstacleToAsking(tx, request, persons)) !== null) throw new LinkOver('revoked');
-      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request) };
+      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request), askedOn: dayOf(request.askedAt) };
       const asked = { ...by, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed };
@@ -171,7 +171,7 @@ export class LinkedAnswerService {
     const context = { today: asked.today, roles: [], latestTravel: null, asked: asked.issuerRole };
     const evidence = readEvidence(reading, [recordOf(form.fields, asked, sealed.partnerId ?? null)], '/evidence', context);
     const all = new Map<PageField, FieldMessage>([...mistakesOf(reading.problems), ...mistakes]);
-    return all.size > 0 ? { values: form.fields, mistakes: all } : { evidence };
+    return all.size > 0 ? { values: form.fields, mistakes: all, dateToConfirm: dateToConfirm(form.fields, asked) } : { evidence };
   }
 
   /** A finding must not wait for a scanner or a store: where the fault is ours, it is sent without its file. */

@@ -15,17 +15,30 @@ export interface AskedRecord {
   readonly issuerRole: LinkedRole;
   readonly persons: readonly { readonly personRef: string; readonly label: string }[];
   readonly expiresAt: Date;
+  readonly askedOn: string;
   readonly today: string;
 }
 
 /** Texts that say how it ended, or why nothing was done. */
 export type PageMessage = 'done' | 'used' | 'expired' | 'revoked' | 'unknown' | 'later';
-export type FieldMessage = 'missing' | 'wrongDate' | 'wrongFile' | 'largeFile' | 'infectedFile' | 'withoutFile';
-export type PageField = 'outcome' | 'date' | 'until' | 'person' | 'name' | 'body' | 'register' | 'independent' | 'truth' | 'file';
+export type FieldMessage = 'missing' | 'wrongDate' | 'oldDate' | 'wrongFile' | 'largeFile' | 'infectedFile' | 'withoutFile';
+export type PageField =
+  | 'outcome'
+  | 'date'
+  | 'confirmedDate'
+  | 'until'
+  | 'person'
+  | 'name'
+  | 'body'
+  | 'register'
+  | 'independent'
+  | 'truth'
+  | 'file';
 
 export interface FilledIn {
   readonly values: ReadonlyMap<string, readonly string[]>;
   readonly mistakes: ReadonlyMap<PageField, FieldMessage>;
+  readonly dateToConfirm?: string | undefined;
 }
 const NOTHING: FilledIn = { values: new Map(), mistakes: new Map() };
 
@@ -45,6 +58,14 @@ class Inputs {
   mistake(name: PageField): Html | undefined {
     const message = this.filled.mistakes.get(name);
     return message && html`<strong class="wrong" id="wrong-${name}">${this.texts[message]}</strong>`;
+  }
+
+  dateConfirmation(): Html | undefined {
+    const { dateToConfirm: date } = this.filled;
+    if (date === undefined) return undefined;
+    // Not required: whoever corrects the date leaves it empty.
+    const box = this.choice('checkbox', 'confirmedDate', date, this.texts.dateIsRight, false, false);
+    return html`${this.mistake('confirmedDate')} ${box}`;
   }
 
   private about(name: PageField): Html | undefined {
@@ -83,7 +104,7 @@ function findingOf(texts: RequestTexts, inputs: Inputs, asked: AskedRecord): Htm
             ${inputs.mistake('person')} ${persons}
           </fieldset>`
     }
-    ${inputs.text('date', texts.date, html`type="date" required max="${asked.today}"`)}
+    ${inputs.text('date', texts.date, html`type="date" required max="${asked.today}"`)} ${inputs.dateConfirmation()}
     ${inputs.text('until', texts.validUntil, html`type="date"`, texts.validUntilHint)}
     ${inputs.text('file', texts.file, html`type="file" accept="application/pdf,image/*"`, texts.fileHint)}`;
 }

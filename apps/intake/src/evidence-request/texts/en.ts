@@ -27,6 +27,9 @@ export const EN: RequestTexts = {
   correct: 'Nothing was sent yet. Please correct what is marked, and choose the document again.',
   missing: 'This is needed.',
   wrongDate: 'This date cannot be used.',
+  oldDate:
+    'Check the date, above all the year: a favourable document of a later day outweighs this finding. Correct the date, or confirm it below.',
+  dateIsRight: 'The date is right.',
   wrongFile: 'Only PDF, JPEG, PNG, WebP, TIFF and HEIC are accepted.',
   largeFile: 'This document is too large.',
   infectedFile: 'The virus scanner refused this document.',

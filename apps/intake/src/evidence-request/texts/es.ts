@@ -27,6 +27,9 @@ export const ES: RequestTexts = {
   correct: 'Aún no se ha enviado nada. Corrija lo marcado y elija de nuevo el archivo.',
   missing: 'Este dato es necesario.',
   wrongDate: 'Esta fecha no es válida.',
+  oldDate:
+    'Compruebe la fecha, sobre todo el año: un documento favorable posterior prevalece sobre esta conclusión. Corrija la fecha o confírmela abajo.',
+  dateIsRight: 'La fecha es correcta.',
   wrongFile: 'Solo se aceptan PDF, JPEG, PNG, WebP, TIFF y HEIC.',
   largeFile: 'El archivo es demasiado grande.',
   infectedFile: 'El antivirus ha rechazado este archivo.',

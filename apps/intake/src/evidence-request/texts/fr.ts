@@ -27,6 +27,9 @@ export const FR: RequestTexts = {
   correct: 'Rien n’a encore été envoyé. Corrigez ce qui est signalé et choisissez de nouveau la pièce jointe.',
   missing: 'Cette indication est nécessaire.',
   wrongDate: 'Cette date ne convient pas.',
+  oldDate:
+    'Vérifiez la date, surtout l’année : un document favorable plus récent l’emporte sur ce constat. Corrigez la date ou confirmez-la ci-dessous.',
+  dateIsRight: 'La date est exacte.',
   wrongFile: 'Seuls les formats PDF, JPEG, PNG, WebP, TIFF et HEIC sont acceptés.',
   largeFile: 'Ce fichier est trop volumineux.',
   infectedFile: 'L’antivirus a refusé ce fichier.',

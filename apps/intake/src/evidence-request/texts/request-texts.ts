@@ -27,6 +27,8 @@ export interface RequestTexts {
   readonly correct: string;
   readonly missing: string;
   readonly wrongDate: string;
+  readonly oldDate: string;
+  readonly dateIsRight: string;
   readonly wrongFile: string;
   readonly largeFile: string;
   readonly infectedFile: string;

@@ -27,6 +27,9 @@ export const RO: RequestTexts = {
   correct: 'Încă nu s-a trimis nimic. Corectați ce este marcat și alegeți din nou fișierul.',
   missing: 'Această informație este necesară.',
   wrongDate: 'Această dată nu poate fi folosită.',
+  oldDate:
+    'Verificați data, mai ales anul: un document favorabil ulterior prevalează asupra acestei constatări. Corectați data sau confirmați-o mai jos.',
+  dateIsRight: 'Data este corectă.',
   wrongFile: 'Se acceptă numai PDF, JPEG, PNG, WebP, TIFF și HEIC.',
   largeFile: 'Fișierul este prea mare.',
   infectedFile: 'Antivirusul a respins acest fișier.',

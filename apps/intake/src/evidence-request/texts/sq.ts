@@ -27,6 +27,9 @@ export const SQ: RequestTexts = {
   correct: 'Ende nuk është dërguar asgjë. Korrigjoni atë që është shënuar dhe zgjidhni sërish skedarin.',
   missing: 'Ky informacion është i nevojshëm.',
   wrongDate: 'Kjo datë nuk mund të përdoret.',
+  oldDate:
+    'Kontrolloni datën, sidomos vitin: një dokument i favorshëm i mëvonshëm ka përparësi ndaj këtij konstatimi. Korrigjoni datën ose konfirmojeni më poshtë.',
+  dateIsRight: 'Data është e saktë.',
   wrongFile: 'Pranohen vetëm PDF, JPEG, PNG, WebP, TIFF dhe HEIC.',
   largeFile: 'Skedari është tepër i madh.',
   infectedFile: 'Antivirusi e refuzoi këtë skedar.',

@@ -26,6 +26,9 @@ export const TR: RequestTexts = {
   correct: 'Henüz hiçbir şey gönderilmedi. İşaretli yerleri düzeltin ve dosyayı yeniden seçin.',
   missing: 'Bu bilgi gereklidir.',
   wrongDate: 'Bu tarih kullanılamaz.',
+  oldDate:
+    'Tarihi, özellikle yılı kontrol edin: daha sonraki tarihli olumlu bir belge bu tespitin önüne geçer. Tarihi düzeltin ya da aşağıda onaylayın.',
+  dateIsRight: 'Tarih doğru.',
   wrongFile: 'Yalnızca PDF, JPEG, PNG, WebP, TIFF ve HEIC kabul edilir.',
   largeFile: 'Dosya çok büyük.',
   infectedFile: 'Virüs tarayıcısı bu dosyayı reddetti.',
