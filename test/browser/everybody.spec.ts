@@ -598,6 +598,26 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText(/^On record, but not in force today: its first day is December 1,/).waitFor();
   });
 
+  inFullRun('nor is a crisis, or a raised region, with last year in its date', async () => {
+    const page = await consoles.at('ana.analyst', '/events');
+    const enter = async (name: string) => {
+      await page.getByLabel('Who says so?').fill('Invented, with a slip in its year');
+      await page.getByLabel('From').fill(dayFrom(consoles.mesh, -365));
+      await page.getByRole('button', { name }).click();
+    };
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByLabel('Country').selectOption('CL');
+    await enter('Enter an event');
+    await page.getByText(/^On record as a crisis that began on/).waitFor();
+    await show(page, '/countries/CL');
+    await page.getByRole('button', { name: 'Judge a region' }).click();
+    const judgement = page.getByRole('form', { name: 'Your judgement on a region' });
+    await judgement.getByLabel('Region').selectOption('CL-AP');
+    await judgement.getByLabel('Last day').fill(dayFrom(consoles.mesh, -300));
+    await enter('Judge a region');
+    await page.getByText(/^On record, but not in force today: its last day was/).waitFor();
+  });
+
   inFullRun('what is fetched behind an open form does not pass for read', async () => {
     const { mesh } = consoles;
     const crisis = { country: 'UY', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, 0) };

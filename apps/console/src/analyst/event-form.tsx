@@ -13,6 +13,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { RegionSelect } from '../ui/region-select.js';
 
 type Event = components['schemas']['CountryEventDto'];
+export type Entered = components['schemas']['EnteredEventView'] & Pick<Event, 'flag' | 'value'>;
 
 const FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended'] as const satisfies readonly Event['flag'][];
 const VALUES = ['yes', 'unknown', 'no'] as const satisfies readonly Event['value'][];
@@ -21,7 +22,7 @@ const EMPTY = { country: '', region: '', flag: 'crisisEvent', value: 'yes', sour
 interface Props {
   /** The list beside the form. */
   readonly events: UseQueryResult<components['schemas']['CountryEventListView'], unknown>;
-  readonly onDone: (entered: components['schemas']['EnteredEventView']) => void;
+  readonly onDone: (entered: Entered) => void;
   readonly onCancel: () => void;
 }
 
@@ -41,7 +42,7 @@ export function EventForm({ events, onDone, onCancel }: Props) {
     const entered = await record.mutateAsync({ body: { ...body, warningsSeen: read.get()?.[event.country] ?? 0 } });
     read.set(undefined);
     forget();
-    onDone(entered);
+    onDone({ ...body, ...entered });
   };
   const cancel = (): void => {
     // What was typed is kept, and with it what had been read by then.

@@ -6,14 +6,16 @@ import type { components } from '../api/schema.js';
 import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
+import { isLongAgo } from '../ui/long-ago.js';
 import { Page } from '../ui/page.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
 import { EventForm } from './event-form.js';
+import type { Entered } from './event-form.js';
+import { NotInForce } from './not-in-force.js';
 import { AwaitingSecond, EndAsked, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
-type Entered = components['schemas']['EnteredEventView'];
 
 /** The pages that have come, as one list. What was read is counted by the first: a later one counts warnings that it does not show. */
 const useEvents = (query: { readonly country?: string; readonly open?: string }) =>
@@ -116,20 +118,17 @@ function EventCard({ event }: { readonly event: Event }) {
   );
 }
 
-/** Days that miss today may be meant, or mistyped by somebody who now believes that returns are held. */
-function EnteredNotice({ entered: { timing, from, until, stands, affectedReturns } }: { readonly entered: Entered }) {
+function EnteredNotice({ entered }: { readonly entered: Entered }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
-  if (timing === 'current')
-    return (
-      <Alert color="green" role="status">
-        {stands ? t('entered', { count: format.atMost(affectedReturns) }) : t('override.waits')}
-      </Alert>
-    );
-  const day = format.dayInWords(timing === 'ahead' ? from : (until ?? from));
+  const { flag, value, timing, from, stands, affectedReturns } = entered;
+  if (timing !== 'current') return <NotInForce entered={entered} />;
+  // It overtakes only what was written before its first day.
+  if (flag === 'crisisEvent' && value !== 'no' && isLongAgo(from))
+    return <Alert color="yellow">{t('entered.long-ago', { day: format.dayInWords(from) })}</Alert>;
   return (
-    <Alert color="yellow">
-      {t(`entered.${timing}`, { day })} {t('entered.check')}
+    <Alert color="green" role="status">
+      {stands ? t('entered', { count: format.atMost(affectedReturns) }) : t('override.waits')}
     </Alert>
   );
 }

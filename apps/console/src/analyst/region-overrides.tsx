@@ -12,6 +12,8 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { RegionSelect } from '../ui/region-select.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
+import { NotInForce } from './not-in-force.js';
+import type { Timed } from './not-in-force.js';
 import { EndAsked, SecondAnalyst } from './second-analyst.js';
 
 type Override = components['schemas']['OpenOverrideView'];
@@ -68,16 +70,16 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
   );
 }
 
-function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone: () => void }) {
+function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone: (entered?: Timed) => void }) {
   const { t } = useTranslation(['analyst', 'terms']);
   const { nameOf } = useFacts();
   const [typed, keep, forget] = useKept(`override ${code}`, EMPTY);
   const enter = api.useMutation('post', '/api/countries/{code}/region-overrides');
   const send = async (): Promise<void> => {
     const filled = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''));
-    await enter.mutateAsync({ params: { path: { code } }, body: filled as components['schemas']['RegionOverrideDto'] });
+    const entered = await enter.mutateAsync({ params: { path: { code } }, body: filled as components['schemas']['RegionOverrideDto'] });
     forget();
-    onDone();
+    onDone(entered);
   };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`override.${name}`),
@@ -115,7 +117,7 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
           <Button type="submit" loading={enter.isPending}>
             {t('override.enter')}
           </Button>
-          <Button variant="default" onClick={onDone}>
+          <Button variant="default" onClick={() => onDone()}>
             {t('cancel')}
           </Button>
         </Group>
@@ -128,6 +130,7 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
 export function RegionOverrides({ code }: { readonly code: string }) {
   const { t } = useTranslation('analyst');
   const [isOpen, setOpen] = useState(false);
+  const [entered, setEntered] = useState<Timed>();
   const found = api.useQuery('get', '/api/countries/{code}/region-overrides', { params: { path: { code } } });
   return (
     <section aria-labelledby="override">
@@ -144,8 +147,15 @@ export function RegionOverrides({ code }: { readonly code: string }) {
           </Stack>
         )}
       </Loaded>
+      {entered !== undefined && <NotInForce entered={entered} />}
       {isOpen ? (
-        <OverrideForm code={code} onDone={() => setOpen(false)} />
+        <OverrideForm
+          code={code}
+          onDone={(override) => {
+            setEntered(override);
+            setOpen(false);
+          }}
+        />
       ) : (
         <Button variant="default" onClick={() => setOpen(true)}>
           {t('override.enter')}

@@ -2999,7 +2999,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["RegionOverrideView"];
+                        "application/json": components["schemas"]["EnteredOverrideView"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
@@ -15116,6 +15116,19 @@ export interface components {
              * @description Last day on which it counts: a no ages by itself
              */
             until: string | null;
+        };
+        EnteredOverrideView: {
+            overrideId: string;
+            /** @description Whether it counts: less danger than before takes two analysts, by lowering or by ending what raised */
+            stands: boolean;
+            until: string | null;
+            /**
+             * @description Only `current` is in force today; a raise is so some days before `from`
+             * @enum {string}
+             */
+            timing: "past" | "current" | "ahead";
+            /** Format: date */
+            from: string;
         };
         EnteredView: {
             entryId: string;

@@ -100,7 +100,7 @@ const readsWarnings = ({ flags }: DestinationRules): boolean => flags.some(({ co
 
 const CAUTION: readonly Tri[] = ['no', 'unknown', 'yes'];
 const isInForce = (entry: FlagEntry, rules: DestinationRules, today: string): boolean =>
-  countsFrom(entry, rules) <= today && (entry.until === null || today <= entry.until);
+  timingOn(today, countsFrom(entry, rules), entry.until) === 'current';
 const latest = (days: readonly (string | null)[]): string | null =>
   days
     .filter((day) => day !== null)
@@ -117,16 +117,30 @@ export function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
   return entry.until !== null && entry.until < last ? entry : { ...entry, until: last };
 }
 
+export type Timing = 'past' | 'current' | 'ahead';
+
+function timingOn(today: string, first: string, last: string | null): Timing {
+  if (today < first) return 'ahead';
+  return last === null || today <= last ? 'current' : 'past';
+}
+
+export function timingOfOverride(
+  { effect, from, until }: Pick<RegionOverride, 'effect' | 'from' | 'until'>,
+  rules: DestinationRules,
+  today: string,
+): Timing {
+  return timingOn(today, effect === 'raise' ? aheadOf(from, rules) : from, until);
+}
+
 /** How an entry's days lie to today, as reviews read them; `until` is the last on which it counts. */
 export function timingOf(
   entered: FlagEntry,
   rules: DestinationRules,
   today: string,
-): Pick<FlagEntry, 'from' | 'until'> & { readonly timing: 'past' | 'current' | 'ahead' } {
+): Pick<FlagEntry, 'from' | 'until'> & { readonly timing: Timing } {
   const entry = aged(entered, rules);
   const { from, until } = entry;
-  if (isInForce(entry, rules, today)) return { timing: 'current', from, until };
-  return { timing: today < from ? 'ahead' : 'past', from, until };
+  return { timing: timingOn(today, countsFrom(entry, rules), until), from, until };
 }
 
 /** Of several entries the worst counts. */

@@ -4,7 +4,13 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
-import { RegionOverrideDto, RegionOverrideEndDto, RegionOverrideListView, RegionOverrideView } from './region-override.dto.js';
+import {
+  EnteredOverrideView,
+  RegionOverrideDto,
+  RegionOverrideEndDto,
+  RegionOverrideListView,
+  RegionOverrideView,
+} from './region-override.dto.js';
 import { RegionOverrideService } from './region-override.service.js';
 
 @ApiTags('countries')
@@ -25,9 +31,9 @@ export class RegionOverrideController {
   @Post()
   @Allows('country-event.record')
   @Idempotent()
-  @ApiCreatedResponse({ type: RegionOverrideView })
+  @ApiCreatedResponse({ type: EnteredOverrideView })
   @ApiProblems('not-found', 'invalid-fields')
-  enter(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() entry: RegionOverrideDto): Promise<RegionOverrideView> {
+  enter(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() entry: RegionOverrideDto): Promise<EnteredOverrideView> {
     return this.overrides.enter(caller, code, entry);
   }
 

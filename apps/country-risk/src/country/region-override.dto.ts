@@ -2,6 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { IsDay, IsRegionCode } from '@safeguard/contracts';
 import { IsReasons } from '@safeguard/platform';
 import { IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
+import type { Timing } from './profile.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 
 const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
@@ -27,6 +28,14 @@ export class RegionOverrideView {
   @ApiProperty({ description: 'Whether it counts: less danger than before takes two analysts, by lowering or by ending what raised' })
   stands!: boolean;
   @ApiProperty({ type: String, nullable: true }) until!: string | null;
+}
+export class EnteredOverrideView extends RegionOverrideView {
+  @ApiProperty({
+    enum: ['past', 'current', 'ahead'],
+    description: 'Only `current` is in force today; a raise is so some days before `from`',
+  })
+  timing!: Timing;
+  @ApiProperty({ format: 'date' }) from!: string;
 }
 /** One that is not ended: what it says, and who stands behind it. */
 export class OpenOverrideView {

@@ -7,7 +7,7 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
-import { isWarnedSince, UNKNOWN_DESTINATION, wouldLower } from './profile.js';
+import { isWarnedSince, timingOfOverride, UNKNOWN_DESTINATION, wouldLower } from './profile.js';
 import { lockProfiles, newestIndicators, regionNotes } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { isStepBelow, readRegion } from './region-override.js';
@@ -23,7 +23,7 @@ import {
   unconfirmedLowerings,
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
-import type { OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
+import type { EnteredOverrideView, OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
 import { requireSameAsker, SecondAnalystService } from './second-analyst.service.js';
 
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
@@ -55,7 +55,7 @@ export class RegionOverrideService {
     return lowerings.filter(({ isIdle }) => !isIdle).map((lowering) => lowering.country);
   }
 
-  async enter(caller: Caller, code: string, entry: RegionOverrideDto): Promise<RegionOverrideView> {
+  async enter(caller: Caller, code: string, entry: RegionOverrideDto): Promise<EnteredOverrideView> {
     const country = countryCode(code);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
@@ -68,7 +68,9 @@ export class RegionOverrideService {
         insertOverride(tx, { overrideId, country, region, dimension, effect, level, source, noteId, from, until }, caller, at),
       );
       await this.record(tx, caller, 'region-override.enter', country, { overrideId, region, dimension, effect, level, from, until });
-      return { overrideId, stands: effect === 'raise', until };
+      const { destination } = (await this.rulebooks.inForce(tx)).content;
+      const timing = timingOfOverride({ effect, from, until }, destination, dayOf(at));
+      return { overrideId, stands: effect === 'raise', timing, from, until };
     });
   }
 

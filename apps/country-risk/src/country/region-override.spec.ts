@@ -329,6 +329,19 @@ describe('over HTTP', () => {
     expect(await levelOf('?region=MX-YUC')).toBe('extreme');
   });
 
+  test.each([
+    ['past', { from: '2025-02-01', until: '2025-03-01' }],
+    ['current', { from: '2026-02-02' }],
+    ['ahead', { from: '2027-02-01' }],
+  ])('who raises a region is told whether that is in force, as with last year in its date it is not: %s', async (timing, days) => {
+    clock.set('2026-02-01T00:00:00Z');
+    const { body } = await request(app.getHttpServer())
+      .post('/api/countries/CL/region-overrides')
+      .set(await as('ana.analyst'))
+      .send({ region: 'CL-AP', dimension: 'D1', effect: 'raise', level: 'high', source: 'An invented report', ...days });
+    expect(body).toMatchObject({ timing, ...days });
+  });
+
   test('a standing warning comes before what is over or a no, and every event is on some page', async () => {
     await app.get(Transactions).run(SYSTEM, (tx) =>
       tx.query(
