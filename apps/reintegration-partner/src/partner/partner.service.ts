@@ -130,6 +130,7 @@ export class PartnerService {
       const at = this.clock.now();
       const { wasVetted } = await lockPartner(tx, partnerId);
       const before = await own(tx, partnerId);
+      refuseDatedAhead(dto, before, dayOf(at));
       const agreesToWish = isSecond && before.proposed !== null;
       if (dto.status === 'vetted' && before.status !== 'vetted' && !agreesToWish)
         refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
@@ -271,6 +272,17 @@ const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted'
 function refuseOpenVetting(partner: PartnerStanding, today: string): void {
   const obstacles = partnerObstacles({ ...partner, status: 'vetted' }, today);
   if (obstacles.length > 0) throw new Problem('vetting-incomplete', 409, 'Points of the vetting are open.', { obstacles });
+}
+
+/** Such a paper would count as lacking until its day, and so end every promise of the partner. */
+function refuseDatedAhead(dto: PartnerChangeDto, before: PartnerStanding, today: string): void {
+  const ahead = (['codeOfConductOn', 'conflictDeclaredOn'] as const).filter(
+    (name) => dto[name] !== before[name] && (dto[name] ?? '') > today,
+  );
+  if (ahead.length > 0)
+    throw new FieldProblems(
+      ahead.map((name) => ({ pointer: `#/${name}`, rule: 'not-in-future', detail: `must not be later than ${today} (UTC)` })),
+    );
 }
 
 function placeOf(place: StatedPlace): PartnerPlace {

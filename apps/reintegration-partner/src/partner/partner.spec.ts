@@ -390,6 +390,16 @@ test('the database itself lets no operator alone send letters elsewhere, or say 
   }
 });
 
+test.each(['codeOfConductOn', 'conflictDeclaredOn'])(
+  '%s is not renewed for tomorrow, which would end every promise today',
+  async (name) => {
+    const { partnerId } = await service.partner('ngo-harbour');
+    const renew = (day: string) => service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { [name]: day }, { 'if-match': '"1"' });
+    expect((await renew('2027-03-02')).body.errors).toMatchObject([{ pointer: `#/${name}`, rule: 'not-in-future' }]);
+    expect((await renew('2027-03-01')).status).toBe(200);
+  },
+);
+
 test('conflicts of interest are declared by the partner itself; what it adds excludes it, and it takes none back', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const declare = (user: typeof COORDINATOR, conflicts: string[]) =>
