@@ -2455,10 +2455,18 @@ describe('outside clearance', () => {
     const ahead = new Date(intake.clock.now().getTime() + 86_400_000).toISOString();
     const mistyped = await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, scheduledArrivalAt: yearsAhead() }, {});
     expect([mistyped.status, mistyped.body.errors]).toMatchObject([422, JOURNEY_TOO_LONG]);
-    const backwards = await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, scheduledArrivalAt: ago }, {});
+    const backwards = await intake.act(
+      'olga.officer',
+      file,
+      'departure-outside',
+      { ...OUTSIDE, happenedAt: ago, scheduledArrivalAt: ago },
+      {},
+    );
     expect(backwards.body.errors).toMatchObject([{ pointer: '#/scheduledArrivalAt', rule: 'after-departure' }]);
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ahead }, {})).status).toBe(422);
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ago }, {})).status).toBe(200);
+    const landed = await intake.act('olga.officer', await intake.given(), 'departure-outside', { ...OUTSIDE, scheduledArrivalAt: ago }, {});
+    expect(landed.status).toBe(200);
   });
 });
 

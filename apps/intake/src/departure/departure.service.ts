@@ -124,7 +124,9 @@ export class DepartureService {
       refuseDeparted(standing);
       const { by, knownThrough, account } = dto;
       const departedAt = dto.happenedAt === undefined ? now : new Date(dto.happenedAt);
-      const scheduledArrivalAt = dto.scheduledArrivalAt === undefined ? null : new Date(dto.scheduledArrivalAt);
+      const stated = dto.scheduledArrivalAt === undefined ? null : new Date(dto.scheduledArrivalAt);
+      // Whoever knows only that she has landed is heard all the same: T-10 then counts from now.
+      const scheduledArrivalAt = dto.happenedAt === undefined && stated !== null && stated <= now ? null : stated;
       if (scheduledArrivalAt !== null) refuseImpossibleArrival(scheduledArrivalAt, departedAt);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'depart-outside',

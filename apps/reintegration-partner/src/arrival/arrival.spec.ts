@@ -743,6 +743,7 @@ test('who is diverted to the sixth day is missed after that hour, and needs a re
   const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_request');
   await service.call(COORDINATOR, 'post', `/api/support-requests/${request?.id}/withdrawal`, { reason: 'capacity' });
   expect(await service.rows(`SELECT FROM offer WHERE organisation = 'ngo-lighthouse' AND 'SV-01' = ANY (services)`)).toHaveLength(1);
+  expect((await alarm(caseRef, 'AL-10', 'critical')).reasons).toContain('SV-01');
   service.clock.set('2027-03-29T03:00:00.000Z');
   await service.due();
   await alarm(caseRef, 'AL-17', 'high');

@@ -1,4 +1,4 @@
-import { addHours, dayOf, daysBetween, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { addHours, dayOf, daysBetween, LATEST_ARRIVAL_HOURS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
@@ -241,7 +241,7 @@ function offers({ of, plan }: Step, at: Date, answerTimesAt: Surroundings['answe
 function servicesLost(of: Step['of'], gone: readonly ConfirmationRow[], at: Date, { keptDaysOf }: Surroundings): ServiceCode[] {
   const promised = [...new Set(gone.flatMap((each) => each.services))];
   if (of.phase !== 'departed') return promised;
-  const { services } = needFromNow(of.need, dayOf(addHours(at, -LONGEST_JOURNEY_HOURS)), keptDaysOf);
+  const { services } = needFromNow(of.need, dayOf(addHours(at, -LATEST_ARRIVAL_HOURS)), keptDaysOf);
   const owed = promised.filter((code) => services.some((each) => each.code === code));
   return owed.length > 0 ? owed : promised;
 }
