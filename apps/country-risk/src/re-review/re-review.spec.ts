@@ -182,7 +182,10 @@ test('papers that one return gains during a comparison count for no other that h
 test('a review that her own file does not bear out stands for no signature, and is made again', async () => {
   const [ready, lacking] = await service.submit([onRecord(), onRecord({ evidence: [] })]);
   await service.settled();
-  await service.rows('UPDATE reviewed_return SET outcome_digest = $2 WHERE case_ref = $1', [lacking!.caseRef, ready!.outcomeDigest]);
+  await service.rows('UPDATE reviewed_return SET outcome_digest = $2, closed_at_revision = revision WHERE case_ref = $1', [
+    lacking!.caseRef,
+    ready!.outcomeDigest,
+  ]);
   expect(await service.ask(lacking!)).toEqual({ stands: false, reasons: ['review-expired'] });
   const again = await service.reviewOf(lacking!.caseRef, ({ version }) => version === 2);
   expect(await service.ask(again)).toEqual({ stands: true, reasons: [] });

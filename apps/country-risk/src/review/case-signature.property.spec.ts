@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
-import { signatureOf, verdictKey } from './case-signature.js';
+import { isSignedFor, signatureOf, verdictKey } from './case-signature.js';
 import { judge } from './made-review.js';
 import type { Outdated } from './outdated.js';
 import { endOfShared, sortOutdated } from './renewal.js';
@@ -239,6 +239,12 @@ test('a region that a rule names and an unknown one have signatures of their own
       signatureOf(caseOf({ facts: { destinationRegion }, records: [], window: 5, child: false }), naming, TODAY).signature,
   );
   expect(signatures.map((one) => signatures.indexOf(one))).toEqual([0, 1, 2, 2]);
+});
+
+test('a factor with another threshold makes another scheme, so that intake hears of it where the outcome stays', () => {
+  const factors = rulebook.content.factors.map((rule) => (rule.code === 'RF-24' ? { ...rule, condition: 'over(f.yearsAway, 2)' } : rule));
+  const signed = signatureOf(caseOf({ facts: {}, records: [], window: 5, child: false }), rulebook, TODAY);
+  expect(isSignedFor(signed, compileRulebook({ ...rulebook.content, factors }))).toBe(false);
 });
 
 test('from the day on which its signature ends a case is reviewed by itself', () => {

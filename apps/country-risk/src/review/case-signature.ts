@@ -73,7 +73,9 @@ function schemeOf(rulebook: Rulebook): Scheme {
     [...new Set([...atoms.flatMap(({ kind, subject }) => (kind === wanted ? [subject] : [])), ...more])].sort();
   const facts = read('fact', 'isChild', ...SET_BY_FINDINGS).map((name) => ({ name, named: namedValues(name, atoms) }));
   const ofStates = [...rulebook.ofStates].map(([state, { content }]) => [state, content.reading.evidence.validDays]);
-  const digest = shortDigest(canonicalJson([FORMAT, facts, rulebook.content.reading, ofStates]));
+  // Signers answer the factors, which no outcome shows: intake is told of every review that is made by another scheme.
+  const counted = [rulebook.content.factors, rulebook.content.levels.unknownCountsAs];
+  const digest = shortDigest(canonicalJson([FORMAT, facts, rulebook.content.reading, ofStates, counted]));
   const told = facts.map(({ name, named }) => ({ name, told: toldApart(named) }));
   const scheme = { digest, facts: told, flags: read('flag'), levels: read('level') };
   schemes.set(rulebook, scheme);

@@ -38,6 +38,7 @@ export class StandingService {
       if (why.length > 0 || isBorneOut) return why;
       // Nothing has changed by which a sweep would find it.
       await expireReview(tx, question.caseRef, today);
+      await reopenForReview(tx, question.caseRef, today);
       return ['review-expired'];
     });
     return Object.assign(new StandingAnswer(), { stands: reasons.length === 0, reasons });
