@@ -10792,7 +10792,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10842,7 +10842,7 @@ export interface paths {
                         "application/zip": string;
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10937,7 +10937,7 @@ export interface paths {
                         "text/html": string;
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
