@@ -8,6 +8,9 @@ export interface DestinationNote {
   readonly services: readonly ServiceCode[];
 }
 
+/** Whoever finds a destination noted already locks no row, and its request is not seen before it commits: it holds this instead. */
+const LOCK_KEY = 'hashtext(authority), hashtext(country)';
+
 /** Notes destinations where somebody suitable is missing; answers those that are news for their authority. */
 export async function noteDestinations(tx: Tx, notes: readonly DestinationNote[], at: Date): Promise<DestinationNote[]> {
   if (notes.length === 0) return [];
@@ -19,7 +22,8 @@ export async function noteDestinations(tx: Tx, notes: readonly DestinationNote[]
   }
   const inserted = await tx.query<{ authority: string; country: string }[]>(
     `INSERT INTO destination_without_partner (authority, country, since)
-     SELECT r.authority, r.country, $2 FROM jsonb_to_recordset($1::jsonb) AS r (authority text, country text) ORDER BY 1, 2
+     SELECT r.authority, r.country, $2 FROM jsonb_to_recordset($1::jsonb) AS r (authority text, country text),
+       pg_advisory_xact_lock_shared(${LOCK_KEY}) ORDER BY 1, 2
      ON CONFLICT DO NOTHING RETURNING authority, country`,
     [JSON.stringify([...byDestination.values()]), at],
   );
@@ -36,12 +40,16 @@ const SERVED = `FROM destination_without_partner d WHERE NOT EXISTS (
 
 /** Destinations of which no current request lacks a partner any more: taken off the list, answered so that alerts close. */
 export async function clearDestinations(tx: Tx, today: string): Promise<{ authority: string; country: string }[]> {
-  if ((await tx.query<object[]>(`SELECT ${SERVED}`, [today])).length === 0) return [];
-  // Whoever finds a destination noted already locks no row, and its request is not seen before it commits.
-  await tx.query('LOCK destination_without_partner IN SHARE ROW EXCLUSIVE MODE');
-  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(`DELETE ${SERVED} RETURNING d.authority, d.country`, [
-    today,
-  ]);
+  const unheld = await tx.query<object[]>(
+    `WITH served AS MATERIALIZED (SELECT d.authority, d.country ${SERVED}) SELECT * FROM served WHERE pg_try_advisory_xact_lock(${LOCK_KEY})`,
+    [today],
+  );
+  // Once more, for whoever committed between that look and the lock.
+  const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(
+    `DELETE ${SERVED} AND (d.authority, d.country) IN (SELECT * FROM jsonb_to_recordset($2::jsonb) AS u (authority text, country text))
+     RETURNING d.authority, d.country`,
+    [today, JSON.stringify(unheld)],
+  );
   return rows;
 }
 

@@ -95,12 +95,9 @@ export class DirectoryChangeService {
 
   /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */
   askNewPartners(portions: Portions): Promise<number> {
-    return this.asking.next(portions, async (countries, after) => {
-      const last = await this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after, portions));
-      // By itself: it waits for others, who may wait for these cases.
-      if (last === undefined) await this.transactions.run(SYSTEM, (tx) => this.clearServed(tx));
-      return last;
-    });
+    return this.asking.next(portions, (countries, after) =>
+      this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after, portions)),
+    );
   }
 
   /** Returns after which case there may be more. */
@@ -111,7 +108,9 @@ export class DirectoryChangeService {
       (row) => row.caseRef,
     );
     await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], this.clock.now());
-    return portions.mayBeMore ? refs.at(-1) : undefined;
+    if (portions.mayBeMore) return refs.at(-1);
+    await this.clearServed(tx);
+    return undefined;
   }
 
   private async clearServed(tx: Tx): Promise<void> {

@@ -104,10 +104,15 @@ test.each([
   expect(await offersThatAre(state)).toBe(1);
 });
 
-test('a destination stays without a partner for a case that is just being written', async () => {
-  await service.db.query(`INSERT INTO destination_without_partner VALUES ('authority-north', 'MD', now())`);
-  await service.race(register, () => service.asSystem((tx) => clearDestinations(tx, TODAY)));
-  expect(await service.rows('SELECT FROM destination_without_partner')).toHaveLength(1);
+test('a destination stays without a partner for a case that is just being written, and no other waits for it', async () => {
+  await service.db.query(
+    `INSERT INTO destination_without_partner VALUES ('authority-north', 'MD', now()), ('authority-north', 'AL', now())`,
+  );
+  await service.asSystem(async (writing) => {
+    await register(writing);
+    await service.asSystem((tx) => clearDestinations(tx, TODAY));
+  });
+  expect(await service.rows('SELECT country FROM destination_without_partner')).toEqual([{ country: 'MD' }]);
 });
 
 test('where partners are wanted is known without reading the cases that do not', async () => {
