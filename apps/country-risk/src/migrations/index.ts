@@ -29,6 +29,7 @@ import { LoweringsAgreedAnew1781600100100 } from './1781600100100-lowerings-agre
 import { OutdatedLowerings1781700100000 } from './1781700100000-outdated-lowerings.js';
 import { CountryNamedLater1781700800000 } from './1781700800000-country-named-later.js';
 import { DepartedAhead1781800000200 } from './1781800000200-departed-ahead.js';
+import { OwnReviews1781800000400 } from './1781800000400-own-reviews.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -68,4 +69,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SystemOrNot1781700600000,
   CountryNamedLater1781700800000,
   DepartedAhead1781800000200,
+  OwnReviews1781800000400,
 ];
