@@ -23,9 +23,9 @@ import type { Override } from '@safeguard/platform';
 import { connect } from 'amqplib';
 import type { ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
 import { envelopeHeaders } from '../src/envelope.js';
-import { DEAD_LETTER_ALERTS_SQL, EVENTS_EXCHANGE, MESSAGING_TABLES_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
+import { DEAD_LETTER_ALERTS_SQL, MESSAGING_TABLES_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
-import { requestsQueue } from '../src/topology.js';
+import { exchangeOf, requestsQueue } from '../src/topology.js';
 
 /** The library's tables and one effect: the highest revision seen of a case, and how often it was written. */
 export class TestTables1700000000000 {
@@ -197,7 +197,7 @@ export class Probe {
     const at = new Date('2026-03-01T10:00:00Z');
     const envelope = envelopeHeaders({ id, messageClass, message, service: 'intake', at, trace: traceFrom(undefined) });
     const content = options.content ?? Buffer.from(JSON.stringify(message));
-    await this.send(options.exchange ?? EVENTS_EXCHANGE, options.key ?? messageClass.type, content, {
+    await this.send(options.exchange ?? exchangeOf(messageClass), options.key ?? messageClass.type, content, {
       messageId: id,
       type: messageClass.type,
       contentType: 'application/json',
