@@ -231,7 +231,7 @@ async function tellAlerts(mesh) {
   const catalogue = readFileSync(new URL('../../docs/alerts.md', import.meta.url), 'utf8');
   const triggers = new Map([...catalogue.matchAll(/^\| (AL-\d+) \| (.*?) +\|/gm)].map(([, code, trigger]) => [code, trigger]));
   for (const { code, severity, caseRef, state } of items.slice(0, 6))
-    detail(`${code} ${triggers.get(code)} – ${severity}, ${state}: ${caseRef ?? ''}`);
+    detail(`${code} ${triggers.get(code)} – ${severity}, ${state}${caseRef ? `: ${caseRef}` : ''}`);
 }
 
 async function main() {
