@@ -11,6 +11,7 @@ import { useReasons } from '../reasons/reasons.js';
 import { Family, useFamilyAdults } from '../travellers/family.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
+import { daysSince } from '../ui/long-ago.js';
 import { TextForm } from '../ui/text-form.js';
 import { zoneOf, zonesWith } from '../ui/time-zones.js';
 import { Attempts } from './attempts.js';
@@ -27,7 +28,6 @@ const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representati
 
 const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
 const LATEST = 50;
-const DAY_MS = 86_400_000;
 const LONG_AGO_DAYS = 7;
 /** Where a refusal says that the words are not right. */
 const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation', untraceable: '#/explanation' };
@@ -90,8 +90,7 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
 function LongAgo({ local }: { readonly local: string }) {
   const { t } = useTranslation('case');
   const format = useFormat();
-  const [now] = useState(Date.now);
-  const days = Math.floor((now - Date.parse(local)) / DAY_MS);
+  const days = daysSince(local);
   if (Number.isNaN(days) || days < LONG_AGO_DAYS) return null;
   const label = t('other.long-ago', { day: format.dayInWords(local), days: format.number(days) });
   return <Checkbox key={local} required label={label} />;

@@ -1,4 +1,8 @@
-const MONTH_MS = 30 * 86_400_000;
+const DAY_MS = 86_400_000;
+const MONTH_DAYS = 30;
+
+/** Whole days; NaN for what is no date yet. */
+export const daysSince = (date: string): number => Math.floor((Date.now() - Date.parse(date)) / DAY_MS);
 
 /** Too far back to take for news without asking: in January people type last year. */
-export const isLongAgo = (day: string): boolean => Date.now() - Date.parse(day) > MONTH_MS;
+export const isLongAgo = (day: string): boolean => daysSince(day) >= MONTH_DAYS;
