@@ -81,7 +81,7 @@ function personOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer,
 
 /** The caller of a token whose signature holds, or null when its claims are not exactly what we agreed with issuers. */
 export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Caller | null {
-  const { sub, scope } = claims;
+  const { sub, scope, iat } = claims;
   if (typeof sub !== 'string' || !SUBJECT.test(sub)) return null;
   const organisation = organisationOf(claimAt(claims, issuer.claims.organisation), issuer);
   const roles = rolesOf(claimAt(claims, issuer.claims.roles), issuer.claims.roleNames);
@@ -101,6 +101,7 @@ export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issu
     ...person,
     machine,
     ...binding,
+    ...(typeof iat === 'number' ? { issuedAt: iat } : {}),
     ...(machine && scope !== undefined ? { scopes: Object.freeze(textsOf(scope).flatMap((each) => each.split(' '))) } : {}),
     ...(machine ? {} : signInOf(claims, issuer)),
   });

@@ -19,6 +19,8 @@ export interface Caller extends AccessContext {
   readonly certificate?: string;
   /** Scopes of a machine's token; absent = the issuer knows none, and roles alone decide. */
   readonly scopes?: readonly string[];
+  /** When the token was made, in seconds since 1970 (`iat`); absent = the issuer does not say. */
+  readonly issuedAt?: number;
   /** When this person last proved who they are, in seconds since 1970 (`auth_time`); absent = the issuer does not say. */
   readonly authenticatedAt?: number;
   /** How they did, in the issuer's words (`acr`). */

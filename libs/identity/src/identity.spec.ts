@@ -74,6 +74,7 @@ describe('who is calling', () => {
       roles: ['officer'],
       name: 'Olga Officer',
       machine: false,
+      issuedAt: expect.any(Number),
       authenticatedAt: expect.any(Number),
     });
   });

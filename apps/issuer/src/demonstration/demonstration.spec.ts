@@ -35,6 +35,7 @@ describe('the demonstration', () => {
         roles: user.roles,
         name: user.name,
         machine: false,
+        issuedAt: expect.any(Number),
         authenticatedAt: expect.any(Number),
         acr: ['urn:safeguard:demonstration'],
       });

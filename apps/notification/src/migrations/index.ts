@@ -34,6 +34,7 @@ import { Leavers1781000600100 } from './1781000600100-leavers.js';
 import { OpenByIndex1781000700000 } from './1781000700000-open-by-index.js';
 import { NoPlaceInAlerts1781500210000 } from './1781500210000-no-place-in-alerts.js';
 import { SealedAddresses1781700300000 } from './1781700300000-sealed-addresses.js';
+import { NewestToken1781900100000 } from './1781900100000-newest-token.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -78,4 +79,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NoPlaceInAlerts1781500210000,
   SealedAddresses1781700300000,
   SystemOrNot1781700600000,
+  NewestToken1781900100000,
 ];

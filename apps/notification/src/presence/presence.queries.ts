@@ -1,14 +1,34 @@
 import { INVITED_AS } from '@safeguard/contracts';
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { staysOn } from './somebody-here.js';
 
-interface AccountPresence {
+export interface AccountPresence {
   readonly userId: string;
   readonly organisation: string;
   readonly roles: readonly string[];
   readonly seenOn: string;
 }
 
+/** By name: there may be no row yet. */
+export async function lockPresence(tx: Tx, userId: string): Promise<(AccountPresence & { readonly issuedAt: number }) | undefined> {
+  await lockName(tx, `presence:${userId}`);
+  const [row] = await tx.query<(AccountPresence & { issuedAt: number })[]>(
+    `SELECT user_id AS "userId", organisation, roles, seen_on::text AS "seenOn", token_issued AS "issuedAt" FROM account_presence WHERE user_id = $1`,
+    [userId],
+  );
+  return row;
+}
+
+/** Never later than now: a token from a clock that is ahead would outrank all that follow it. */
+export async function keepIssuedAt(tx: Tx, userId: string, issuedAt: number): Promise<void> {
+  await tx.query('UPDATE account_presence SET token_issued = least($2::float8, floor(extract(epoch FROM now()))) WHERE user_id = $1', [
+    userId,
+    issuedAt,
+  ]);
+}
+
+/** Has every replica read all subscriptions anew. */
 export async function keepPresence(tx: Tx, { userId, organisation, roles, seenOn }: AccountPresence): Promise<void> {
   await tx.query(
     `INSERT INTO account_presence (user_id, organisation, roles, seen_on) VALUES ($1, $2, $3, $4)

@@ -1,16 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, AWAY_AFTER_DAYS, DAY_MS, dayOf } from '@safeguard/contracts';
+import { accountMark, AWAY_AFTER_DAYS, DAY_MS, dayOf, MINUTE_MS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
-import { keepPresence, readersSince, silencedIn } from './presence.queries.js';
-import type { Reader } from './presence.queries.js';
+import { keepIssuedAt, keepPresence, lockPresence, readersSince, silencedIn } from './presence.queries.js';
+import type { AccountPresence, Reader } from './presence.queries.js';
 import { silenceAlert } from './silence-alert.js';
 
 const KNOWN = 50_000;
+/** Another replica may have noted something else meanwhile. */
+const KNOWN_FOR_MS = MINUTE_MS;
 /** Enough to tell a leave from a farewell, and few writes. */
 const NOTED_EVERY_DAYS = 7;
 const WARNED_AFTER_DAYS = 28;
@@ -26,10 +28,13 @@ export const notGoneOn = daysAgo(GONE_AFTER_DAYS);
 /** Whoever was here yesterday was noted since then. */
 const hereLatelyOn = daysAgo(NOTED_EVERY_DAYS);
 
+const weekOf = (day: string) => (day === 'infinity' ? day : Math.floor(Date.parse(day) / (NOTED_EVERY_DAYS * DAY_MS)));
+const markOf = ({ organisation, roles, seenOn }: AccountPresence): string => [organisation, ...roles, weekOf(seenOn)].join('\n');
+
 /** What accounts are, as their latest sign-in said, and when that was. */
 @Injectable()
 export class Presence {
-  private readonly known = new LRUCache<string, string>(roomFor(KNOWN));
+  private readonly known = new LRUCache<string, { mark: string; issuedAt: number; until: number }>(roomFor(KNOWN));
 
   constructor(
     private readonly transactions: Transactions,
@@ -37,19 +42,25 @@ export class Presence {
     private readonly clock: Clock,
   ) {}
 
-  /** Before an account does anything here: written when it changed, else once a week. */
+  /** Before an account does anything here: written when it changed, else once a week. An older token that still serves changes nothing. */
   async note(caller: Caller): Promise<void> {
-    const { userId, organisation, roles, machine } = caller;
+    const { userId, organisation, roles, machine, issuedAt = Infinity } = caller;
     const now = this.clock.now();
-    const mark = [organisation, ...roles, Math.floor(now.getTime() / (NOTED_EVERY_DAYS * DAY_MS))].join('\n');
-    if (this.known.get(userId) === mark) return;
     // A system may only ever listen: its organisation ends its webhooks.
-    const seenOn = machine === true ? 'infinity' : dayOf(now);
+    const presence = { userId, organisation, roles, seenOn: machine === true ? 'infinity' : dayOf(now) };
+    const mark = markOf(presence);
+    const known = this.known.get(userId);
+    if (known?.mark === mark && known.issuedAt >= issuedAt && known.until > now.getTime()) return;
     await this.transactions.run(caller, async (tx) => {
-      await this.sayIfSilenced(tx, caller, now);
-      await keepPresence(tx, { userId, organisation, roles, seenOn });
+      const kept = await lockPresence(tx, userId);
+      if (kept !== undefined && kept.issuedAt > issuedAt) return;
+      if (kept === undefined || markOf(kept) !== mark) {
+        await this.sayIfSilenced(tx, caller, now);
+        await keepPresence(tx, presence);
+      }
+      if (kept?.issuedAt !== issuedAt) await keepIssuedAt(tx, userId, issuedAt);
     });
-    this.known.set(userId, mark);
+    this.known.set(userId, { mark, issuedAt, until: now.getTime() + KNOWN_FOR_MS });
   }
 
   /** Once a day for an account that goes to and fro. */

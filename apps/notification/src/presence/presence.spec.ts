@@ -1,5 +1,6 @@
 import request from 'supertest';
 import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { DigestService } from '../delivery/digest.service.js';
@@ -145,6 +146,47 @@ test.each([
   await service.call(now, 'get', '/api/alerts');
   expect(await told()).toBe(false);
   expect(await silences('sara.senior')).toEqual([['account-changed', service.markOf('mara')]]);
+});
+
+describe('with several replicas', () => {
+  const replica = () => new Presence(service.app.get(Transactions), service.app.get(Outbox), service.clock);
+  const token = (userId: string, role: 'officer' | 'analyst', issuedAt: number): Caller => ({
+    issuer: 'i',
+    name: userId,
+    userId,
+    organisation: 'authority-of-replicas',
+    roles: [role],
+    issuedAt,
+  });
+  const rolesOf = (userId: string) => service.rows('SELECT roles FROM account_presence WHERE user_id = $1', [userId]);
+
+  test.each([
+    ['at once by a newer token', 2, 0],
+    ['after a minute by one as old', 1, 1],
+  ])('what another noted is put right %s', async (userId, issuedAt, minutes) => {
+    const one = replica();
+    await one.note(token(userId, 'officer', 1));
+    await replica().note(token(userId, 'analyst', 1));
+    service.clock.advance({ minutes });
+    await one.note(token(userId, 'officer', issuedAt));
+    expect(await rolesOf(userId)).toEqual([{ roles: ['officer'] }]);
+  });
+
+  test('an older token brings back no role, and one that says the same has nobody read subscriptions anew', async () => {
+    await replica().note(token('older', 'analyst', 1));
+    const version = await service.rows('SELECT version FROM subscription_version');
+    await replica().note(token('older', 'analyst', 3));
+    await replica().note(token('older', 'officer', 2));
+    expect(await rolesOf('older')).toEqual([{ roles: ['analyst'] }]);
+    expect(await service.rows('SELECT version FROM subscription_version')).toEqual(version);
+  });
+
+  test.each([9e9, Infinity])('a token that was made at %d does not outrank the next', async (issuedAt) => {
+    const userId = String(issuedAt);
+    await replica().note(token(userId, 'officer', issuedAt));
+    await replica().note(token(userId, 'analyst', Date.now() / 1_000));
+    expect(await rolesOf(userId)).toEqual([{ roles: ['analyst'] }]);
+  });
 });
 
 test('of those who were here lately one officer stands for her colleagues, and no identifier for another: each is let into other cases', async () => {
