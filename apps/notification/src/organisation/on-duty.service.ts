@@ -13,14 +13,20 @@ export type Contact = DutyOccasion['contact'];
 @Injectable()
 export class OnDuty {
   private version = '';
+  private readsBegun = 0;
+  private readKept = 0;
   private calendars: ReadonlyMap<string, OrganisationCalendar> = new Map();
   private contacts = new DutyRoster([]);
 
   /** `version` is that of the subscriptions. */
   async refresh(tx: Tx, version: string): Promise<void> {
     if (version === this.version) return;
+    const read = ++this.readsBegun;
     const rows = await calendarsOf(tx, null);
     const contacts = await allContacts(tx);
+    // As with the subscriptions, a slow read does not replace one that began after it.
+    if (read < this.readKept) return;
+    this.readKept = read;
     this.calendars = new Map(rows.map((row) => [row.organisation, row]));
     this.contacts = new DutyRoster(contacts);
     this.version = version;

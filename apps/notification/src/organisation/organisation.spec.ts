@@ -1,8 +1,12 @@
 import { messageOf, OrganisationCalendarArranged, ReturnHandedOver } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { mayName } from '@safeguard/identity';
+import { Subscriptions } from '../subscription/subscriptions.service.js';
+import { OnDuty } from './on-duty.service.js';
 import { OrganisationService } from './organisation.service.js';
 
 let service: NotificationHarness;
@@ -45,6 +49,26 @@ test('the first on duty is told at once, then the next, and all whom it goes up 
   const [alert] = (await service.call('olga.officer', 'get', '/api/alerts')).body.items as { alertId: string }[];
   await service.call('olga.officer', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
   expect(await round(48)).toEqual([]);
+});
+
+test.each(['subscription', 'duty_contact'])('a slow read of %s takes away nobody whom a later one found', async (table) => {
+  const [subscriptions, duty] = [service.app.get(Subscriptions), service.app.get(OnDuty)];
+  const refresh = async (tx: Tx) => duty.refresh(tx, await subscriptions.refresh(tx));
+  const query = async (sql: string, values: unknown[]) => {
+    const rows = await service.rows(sql, values);
+    if (sql.includes(`FROM ${table} `)) {
+      await named('sara.senior', 'officer', 'first@example.org');
+      await service.call('olga.officer', 'post', '/api/subscriptions', contact('olga@example.org'));
+      await service.app.get(Transactions).run(SYSTEM, refresh);
+    }
+    return rows;
+  };
+  await refresh({ query } as unknown as Tx);
+  const [olga] = await service.rows<{ id: string }>('SELECT user_id AS id FROM subscription');
+  expect([...subscriptions.ofReader(olga!.id, 'authority-north'), ...duty.roster.all([{ role: 'officer' }])]).toMatchObject([
+    contact('olga@example.org'),
+    contact('first@example.org'),
+  ]);
 });
 
 test('of a warning the first on duty is told once nobody has taken it on, and the next after that', async () => {

@@ -17,6 +17,8 @@ export type ToldSubscription = SubscriptionRow & { readonly isAway: boolean };
 @Injectable()
 export class Subscriptions {
   private version = '';
+  private readsBegun = 0;
+  private readKept = 0;
   private pushed: readonly SubscriptionRow[] = [];
 
   constructor(
@@ -35,7 +37,12 @@ export class Subscriptions {
   async refresh(tx: Tx): Promise<string> {
     const version = await subscriptionVersion(tx);
     if (version === this.version) return version;
-    this.pushed = (await allSubscriptions(tx)).filter((subscription) => subscription.channel !== 'in-app');
+    const read = ++this.readsBegun;
+    const all = await allSubscriptions(tx);
+    // Whoever began later and was faster is about to use what they read. Not by version: a restore lowers that.
+    if (read < this.readKept) return version;
+    this.readKept = read;
+    this.pushed = all.filter((subscription) => subscription.channel !== 'in-app');
     this.version = version;
     return version;
   }
