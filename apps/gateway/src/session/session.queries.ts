@@ -60,9 +60,9 @@ export async function insertSession(tx: Tx, row: NewSession): Promise<void> {
   );
 }
 
-/** One after the other, so that no sign-in that is being finished slips past a sign-out everywhere. */
-export async function lockAccount(tx: Tx, userId: string): Promise<void> {
-  await lockName(tx, userId);
+/** One after the other, so that no sign-in that is being finished slips past a sign-out. `name`: of an account, or of an issuer's session. */
+export async function lockSignIns(tx: Tx, name: string): Promise<void> {
+  await lockName(tx, name);
 }
 
 /** When this person signed out everywhere, the last time. */
@@ -81,6 +81,23 @@ export async function isSignedOutSince(tx: Tx, userId: string, provedAt: number)
     provedAt,
   ]);
   return rows.length > 0;
+}
+
+export async function keepLogout(tx: Tx, nameHash: Buffer, at: Date): Promise<void> {
+  await tx.query(
+    `INSERT INTO issuer_logout (name_hash, heard_at) VALUES ($1, $2)
+     ON CONFLICT (name_hash) DO UPDATE SET heard_at = greatest(issuer_logout.heard_at, excluded.heard_at)`,
+    [nameHash, at],
+  );
+}
+
+export async function isLoggedOutSince(tx: Tx, nameHashes: readonly Buffer[], since: Date): Promise<boolean> {
+  const rows = await tx.query<object[]>('SELECT FROM issuer_logout WHERE name_hash = ANY ($1) AND heard_at > $2', [nameHashes, since]);
+  return rows.length > 0;
+}
+
+export async function purgeLogouts(tx: Tx, before: Date): Promise<void> {
+  await tx.query('DELETE FROM issuer_logout WHERE heard_at < $1', [before]);
 }
 
 export async function touchSession(tx: Tx, hash: Buffer, now: Date): Promise<void> {

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { HOUR_MS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, AuditEntry, Tx } from '@safeguard/persistence';
 import { CannotOpen, Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
@@ -31,6 +32,8 @@ export interface Beginning extends From {
   readonly tokenExpiresAt: Date;
   /** When they proved at their issuer who they are, in seconds since 1970. */
   readonly provedAt: number;
+  /** When they were sent there, in real time. */
+  readonly sentAt: Date;
   /** Somebody who was signed in and proved anew who they are. */
   readonly isStepUp: boolean;
 }
@@ -61,6 +64,10 @@ const PURPOSE = 'session';
 /** Not every request writes: the row says when a session was last seen, give or take a minute. */
 const SEEN_STEP_MS = 60_000;
 const PURGE_PORTION = 1_000;
+/** Well over the ten minutes that a sign-in may take. */
+const LOGOUT_KEPT_MS = HOUR_MS;
+
+const nameAtIssuer = (issuer: string, sid: string): string => JSON.stringify([issuer, sid]);
 
 export const sessionEnded = (): Problem =>
   new Problem('session-ended', 401, 'You are signed out, or were not seen for too long. Sign in again.').withHeaders({
@@ -96,10 +103,10 @@ export class Sessions {
 
   /**
    * A new session under a new id, in the place of the one the browser had (its hash): no id survives a sign-in. None, undefined, for
-   * who signed out everywhere since they proved who they are.
+   * who signed out everywhere since they proved who they are, or whom their issuer logged out since they were sent there.
    */
   async begin(
-    { caller, tokens, provedAt, isStepUp, client, ...told }: Beginning,
+    { caller, tokens, provedAt, sentAt, isStepUp, client, ...told }: Beginning,
     previous: Buffer | undefined,
   ): Promise<string | undefined> {
     const secret = newSecret();
@@ -118,8 +125,10 @@ export class Sessions {
       endsAt,
     };
     const action = isStepUp ? 'account.step-up' : 'account.sign-in';
+    const names = told.issuerSession === undefined ? [userId] : [userId, nameAtIssuer(issuer, told.issuerSession)];
     return this.transactions.run(caller, async (tx) => {
-      await queries.lockAccount(tx, userId);
+      for (const name of names) await queries.lockSignIns(tx, name);
+      if (await asSystem(tx, () => queries.isLoggedOutSince(tx, names.map(hashOf), sentAt))) return undefined;
       if (await queries.isSignedOutSince(tx, userId, provedAt)) return undefined;
       const ended = previous === undefined ? [] : await queries.deleteSession(tx, previous);
       await queries.insertSession(tx, row);
@@ -178,17 +187,23 @@ export class Sessions {
    */
   endAllOf(session: OpenSession): Promise<Buffer[]> {
     return this.ending(session, 'sign-out-everywhere', async (tx) => {
-      await queries.lockAccount(tx, session.userId);
+      await queries.lockSignIns(tx, session.userId);
       await queries.keepSignOut(tx, session.userId, this.issuersClock.now());
       return queries.deleteSessionsOfUser(tx, session.userId);
     });
   }
 
-  /** The issuer says that a session of its own is over, or all of somebody's. */
+  /**
+   * The issuer says that a session of its own is over, or all of somebody's. That holds for sign-ins under way too, and for no later
+   * one: whom it lets in from now on is its own word.
+   */
   endForIssuer(issuer: string, { sid, sub = '' }: Ended): Promise<Buffer[]> {
-    return this.ending(SYSTEM, 'issuer', (tx) =>
-      sid === undefined ? queries.deleteSessionsOfUser(tx, `${issuer}|${sub}`) : queries.deleteSessionsOfIssuer(tx, issuer, sid),
-    );
+    const name = sid === undefined ? `${issuer}|${sub}` : nameAtIssuer(issuer, sid);
+    return this.ending(SYSTEM, 'issuer', async (tx) => {
+      await queries.lockSignIns(tx, name);
+      await queries.keepLogout(tx, hashOf(name), this.issuersClock.now());
+      return sid === undefined ? queries.deleteSessionsOfUser(tx, name) : queries.deleteSessionsOfIssuer(tx, issuer, sid);
+    });
   }
 
   private ending(by: AccessContext & From, cause: Cause, remove: (tx: Tx) => Promise<EndedSession[]>): Promise<Buffer[]> {
@@ -210,6 +225,8 @@ export class Sessions {
   }
 
   async purge(): Promise<number> {
+    const before = new Date(this.issuersClock.now().getTime() - LOGOUT_KEPT_MS);
+    await this.transactions.run(SYSTEM, (tx) => queries.purgeLogouts(tx, before));
     return (await this.ending(SYSTEM, 'time', (tx) => queries.purgeSessions(tx, this.limits(), PURGE_PORTION))).length;
   }
 

@@ -208,6 +208,27 @@ describe('answers of an issuer that are not what they should be', () => {
   });
 
   test.each([
+    ['her account', 302, {}],
+    ['her session', 302, { sid: 'hers' }],
+    ['another account', 303, { sub: 'sara' }],
+    ['another session', 303, { sid: 'other' }],
+  ])('a sign-in that a logout of %s overtakes is answered %i, and the next one serves', async (_, status, ended) => {
+    hostile.lie = { id: { sid: 'hers' } };
+    const browser = new Browser();
+    const finish = (sent: Response): Promise<Response> => {
+      const asked = new URL(sent.headers.get('location') ?? '').searchParams;
+      hostile.nonce = asked.get('nonce') ?? '';
+      return browser.open(`${world.address}/auth/callback/hostile?code=c&state=${asked.get('state') ?? ''}`);
+    };
+    const begun = await browser.open(`${world.address}/auth/sign-in?issuer=hostile`);
+    expect(await logOut(ended)).toBe(200);
+    const answer = await finish(begun);
+    expect([answer.status, await statusOf(browser)]).toEqual([status, status === 302 ? 401 : 200]);
+    const next = await (status === 302 ? finish(answer) : comeBack(browser));
+    expect([next.status, await statusOf(browser)]).toEqual([303, 200]);
+  });
+
+  test.each([
     ['is refused', 'another', {}],
     ['is for another person', 'r', { sub: 'sara' }],
     ['gives a token that services refuse', 'r', { organisation: 'authority-south' }],

@@ -12,6 +12,8 @@ export interface PendingSignIn {
   readonly nonce: string;
   readonly codeVerifier: string;
   readonly returnTo: string;
+  /** When the browser was sent to the issuer, in milliseconds of real time; absent where an older version sent it. */
+  readonly sentAt?: number;
   /** Hash of the session that the browser has, in base64url: the new one takes its place. */
   readonly previous?: string;
   /** Who signs in anew for what asks for it; nobody else may come back in their place. */

@@ -58,7 +58,8 @@ export class SignIn {
   ): Promise<URL> {
     const configuration = await this.issuers.configuration(issuer);
     const [state, nonce, codeVerifier] = [oidc.randomState(), oidc.randomNonce(), oidc.randomPKCECodeVerifier()];
-    await this.pending.keep({ issuerId: issuer.signIn.id, state, nonce, codeVerifier, ...about }, browser);
+    const sentAt = this.issuersClock.now().getTime();
+    await this.pending.keep({ issuerId: issuer.signIn.id, state, nonce, codeVerifier, sentAt, ...about }, browser);
     return oidc.buildAuthorizationUrl(configuration, {
       ...parameters,
       scope: issuer.signIn.scope,
@@ -95,6 +96,7 @@ export class SignIn {
         tokens: { accessToken: answer.access_token, ...(answer.refresh_token === undefined ? {} : { refreshToken: answer.refresh_token }) },
         tokenExpiresAt: new Date(this.clock.now().getTime() + lifeMs),
         provedAt,
+        sentAt: new Date(pending.sentAt ?? 0),
         isStepUp: pending.again !== undefined,
       },
       pending.previous === undefined ? undefined : Buffer.from(pending.previous, 'base64url'),
