@@ -57,6 +57,8 @@ export class WebhookClient implements OnApplicationShutdown {
     const body = JSON.stringify(payloadOf(content, createdAt));
     const at = this.clock.now();
     const keys = await this.secrets.usable(webhookId, at);
+    // Its secrets went with it, while its address is remembered.
+    if (keys.length === 0) throw new SendFailure('not-sent', { of: 'address' });
     const headers = {
       'content-type': 'application/json',
       'user-agent': 'return-safeguard',

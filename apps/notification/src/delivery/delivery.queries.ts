@@ -62,6 +62,14 @@ export async function insertDeliveries(
  */
 const STILL_PENDING = `state || '' = 'pending'`;
 
+export async function pendingAmong(tx: Tx, deliveryIds: readonly string[]): Promise<ReadonlySet<string>> {
+  const rows = await tx.query<{ id: string }[]>(
+    `SELECT delivery_id AS id FROM delivery WHERE delivery_id = ANY ($1) AND ${STILL_PENDING}`,
+    [deliveryIds],
+  );
+  return new Set(rows.map(({ id }) => id));
+}
+
 /** What was taken and not attempted is due again. */
 export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
   await tx.query(`UPDATE delivery SET attempt_at = $2, attempts = attempts - 1 WHERE delivery_id = ANY ($1) AND ${STILL_PENDING}`, [

@@ -8,7 +8,7 @@ import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
 import { countsAgainstHost, isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
-import { countUnanswered, dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
+import { countUnanswered, dueLanes, giveBack, markFailed, markSent, pendingAmong, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
 import { Leases } from './leases.service.js';
 import { Receivers } from './receivers.service.js';
@@ -133,7 +133,8 @@ export class Sender implements BeforeApplicationShutdown, Sending {
         const [arrived, due] = await Promise.all([this.send(lent, at), this.goOn(lane, sent, at, most)]);
         if (arrived.length < lent.length || this.isStopping) await this.giveBack(lane, at);
         sent = [...arrived, ...(await this.send(due, at))];
-        const hasMore = this.behind.has(lane) || (this.lent.get(lane)?.length ?? 0) > 0;
+        if (this.hasLent(lane)) await this.dropWithdrawn(lane);
+        const hasMore = this.behind.has(lane) || this.hasLent(lane);
         isOver = lent.length + due.length === 0 && (this.isStopping || !hasMore);
       }
     } catch (error) {
@@ -143,6 +144,21 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     // In the same step as the last look: whoever is woken from now on begins anew. What is still in hand is due again with its lease.
     this.letGo(lane);
     this.serving.delete(lane);
+  }
+
+  private hasLent(lane: string): boolean {
+    return (this.lent.get(lane)?.length ?? 0) > 0;
+  }
+
+  /** While it waited its turn a partner may have been barred, or the webhook removed, at any replica: only the rows say so. */
+  private async dropWithdrawn(lane: string): Promise<void> {
+    const lent = this.lent.get(lane) ?? [];
+    const ids = lent.map(({ deliveryId }) => deliveryId);
+    const pending = await this.transactions.run(SYSTEM, (tx) => pendingAmong(tx, ids));
+    // More may have been handed over meanwhile.
+    const asked = lent.splice(0, ids.length);
+    lent.unshift(...asked.filter(({ deliveryId }) => pending.has(deliveryId)));
+    this.leases.release(asked.filter(({ deliveryId }) => !pending.has(deliveryId)));
   }
 
   /** Of what was handed over and not attempted; answers the ids. */

@@ -1,3 +1,4 @@
+import { BarsChanged, messageOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { pagesReadBy, until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
@@ -45,6 +46,30 @@ test('a receiver that fails is left alone: what was in hand for it waits, and ar
   await service.due();
   expect(new Set(receiver.ids).size).toBe(200);
   expect(await service.rows(`SELECT FROM delivery WHERE state <> 'sent'`)).toEqual([]);
+});
+
+test.each(['a bar', 'its removal'])('what is in hand for a slow webhook does not leave after %s', async (cause) => {
+  const { body } = await service.call('carla.coordinator', 'post', '/api/webhooks', { url: `${receiver.url}/partner` });
+  const { webhookId } = body as { webhookId: string };
+  await service.call('carla.coordinator', 'post', '/api/subscriptions', { channel: 'webhook', webhookId });
+  const remove = () => service.call('carla.coordinator', 'delete', `/api/webhooks/${webhookId}`);
+  const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer' }];
+  const [first, barred, other] = [attention({ audience }), attention({ audience }), attention({ audience })];
+  const held = new Promise<Parameters<typeof takes>>((resolve) => {
+    receiver.behaviour = (...exchange) => {
+      receiver.behaviour = takes;
+      resolve(exchange);
+    };
+  });
+  await service.sendInOrder(first, barred, other);
+  if (cause === 'a bar')
+    await service.send(messageOf(BarsChanged, { caseRef: barred.caseRef!, organisations: ['ngo-harbour'], at: barred.at }));
+  else await remove();
+  takes(...(await held));
+  await service.app.get(Sender).idle();
+  await remove();
+  const told = receiver.received.map((each) => (JSON.parse(each.body) as { data: { caseRef: string } }).data.caseRef);
+  expect(told).toEqual(cause === 'a bar' ? [first.caseRef, other.caseRef] : [first.caseRef]);
 });
 
 test('settling a delivery reads no others, also when thousands wait that statistics know nothing of', async () => {

@@ -1,4 +1,5 @@
 import { AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { createHash } from 'node:crypto';
@@ -8,6 +9,7 @@ import { answers, closesMidResponse, floods, hangs, Receiver, takes } from '../.
 import { Sender } from '../delivery/sender.service.js';
 import { NotificationConfig } from '../notification.config.js';
 import { SecretBox } from '../secret/secret-box.service.js';
+import { WebhookSecrets } from './webhook-secrets.service.js';
 
 let service: NotificationHarness;
 const receivers: Receiver[] = [];
@@ -65,6 +67,14 @@ test('an event is signed, carries codes and references only, and its secret lies
   expect(verified(`whsec_${Buffer.alloc(32).toString('base64')}`, got!)).toBe(false);
   const [row] = await service.rows<{ sealed: Buffer }>('SELECT sealed FROM webhook_secret');
   expect(row?.sealed.includes(Buffer.from(secret.slice(6)))).toBe(false);
+});
+
+test('nothing leaves unsigned', async () => {
+  const { receiver } = await receiving('mona.monitor');
+  await service.rows('DELETE FROM webhook_secret');
+  await service.send(attention());
+  await service.due();
+  expect(receiver.received).toEqual([]);
 });
 
 const dataOf = (receiver: Receiver) => receiver.received.map(({ body }) => (JSON.parse(body) as { data: object }).data);
@@ -367,13 +377,17 @@ test('neither mail nor another organisation waits while as many webhooks are ser
   const { receiver } = await receiving('milan.monitor', { topics: ['AL-03'] });
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'm@example.org', topics: ['AL-02'] });
   receiver.behaviour = hangs;
-  await service.db.query(
+  const many = await service.rows<{ id: string }>(
     `WITH many AS (INSERT INTO webhook (webhook_id, user_id, organisation, roles, url, created_at)
        SELECT gen_random_uuid(), user_id, organisation, roles, $1, created_at FROM webhook, generate_series(1, 200) RETURNING *)
      INSERT INTO delivery (delivery_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone, content, created_at, attempt_at)
-     SELECT webhook_id, webhook_id, webhook_id, 'test', 'webhook', 'webhook:' || webhook_id, url, 'en', 'UTC', '{"kind":"test"}', created_at, created_at FROM many`,
+     SELECT webhook_id, webhook_id, webhook_id, 'test', 'webhook', 'webhook:' || webhook_id, url, 'en', 'UTC', '{"kind":"test"}', created_at, created_at FROM many
+     RETURNING webhook_id AS id`,
     [receiver.url],
   );
+  await service.app.get(Transactions).run(SYSTEM, async (tx) => {
+    for (const { id } of many) await service.app.get(WebhookSecrets).rotate(tx, id, service.clock.now());
+  });
   const other = await receiving('olga.officer');
   const sender = service.app.get(Sender);
   await sender.begin();
