@@ -2453,20 +2453,24 @@ describe('outside clearance', () => {
     const file = await intake.given();
     const ago = new Date(intake.clock.now().getTime() - 40 * 86_400_000).toISOString();
     const ahead = new Date(intake.clock.now().getTime() + 86_400_000).toISOString();
-    const mistyped = await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, scheduledArrivalAt: yearsAhead() }, {});
-    expect([mistyped.status, mistyped.body.errors]).toMatchObject([422, JOURNEY_TOO_LONG]);
-    const backwards = await intake.act(
-      'olga.officer',
-      file,
-      'departure-outside',
-      { ...OUTSIDE, happenedAt: ago, scheduledArrivalAt: ago },
-      {},
-    );
-    expect(backwards.body.errors).toMatchObject([{ pointer: '#/scheduledArrivalAt', rule: 'after-departure' }]);
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ahead }, {})).status).toBe(422);
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ago }, {})).status).toBe(200);
     const landed = await intake.act('olga.officer', await intake.given(), 'departure-outside', { ...OUTSIDE, scheduledArrivalAt: ago }, {});
     expect(landed.status).toBe(200);
+  });
+
+  test.each([
+    [0, false],
+    [5, true],
+    [9_000, false],
+  ])('is taken with an arrival %i hours later; T-10 counts from that: %s', async (hours, counts) => {
+    const [file, left] = [await intake.given(), intake.clock.now()];
+    const scheduledArrivalAt = new Date(left.getTime() + hours * 3_600_000).toISOString();
+    const report = { ...OUTSIDE, happenedAt: left.toISOString(), scheduledArrivalAt };
+    expect((await intake.act('olga.officer', file, 'departure-outside', report, {})).status).toBe(200);
+    expect(await intake.heard(intake.partner, ReturnDeparted, file)).toMatchObject({
+      scheduledArrivalAt: counts ? scheduledArrivalAt : null,
+    });
   });
 });
 

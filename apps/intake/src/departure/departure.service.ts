@@ -125,9 +125,8 @@ export class DepartureService {
       const { by, knownThrough, account } = dto;
       const departedAt = dto.happenedAt === undefined ? now : new Date(dto.happenedAt);
       const stated = dto.scheduledArrivalAt === undefined ? null : new Date(dto.scheduledArrivalAt);
-      // Whoever knows only that she has landed is heard all the same: T-10 then counts from now.
-      const scheduledArrivalAt = dto.happenedAt === undefined && stated !== null && stated <= now ? null : stated;
-      if (scheduledArrivalAt !== null) refuseImpossibleArrival(scheduledArrivalAt, departedAt);
+      // No removal is refused for a slip in its arrival, and T-10 does not count from one: it then counts from the departure.
+      const scheduledArrivalAt = stated !== null && arrivalProblem(stated, departedAt) === null ? stated : null;
       const recorded = await this.acts.record(tx, standing, {
         kind: 'depart-outside',
         caller,
@@ -280,9 +279,11 @@ function removalAlerts(standing: CaseStanding, subject: string, at: Date): objec
   ];
 }
 
-export function refuseImpossibleArrival(arrivesAt: Date, departedAt: Date, wentOnAt = departedAt): void {
-  const problem =
-    arrivesAt <= departedAt ? { rule: 'after-departure', detail: 'must lie after the departure' } : journeyTooLong(wentOnAt, arrivesAt);
+const arrivalProblem = (arrivesAt: Date, departedAt: Date, wentOnAt = departedAt) =>
+  arrivesAt <= departedAt ? { rule: 'after-departure', detail: 'must lie after the departure' } : journeyTooLong(wentOnAt, arrivesAt);
+
+export function refuseImpossibleArrival(arrivesAt: Date, departedAt: Date, wentOnAt: Date): void {
+  const problem = arrivalProblem(arrivesAt, departedAt, wentOnAt);
   if (problem !== null) throw new FieldProblems([{ pointer: '#/scheduledArrivalAt', ...problem }]);
 }
 
