@@ -1,4 +1,4 @@
-import { isDay } from '@safeguard/contracts';
+import { daysBetween, isDay } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { isRegistered, mustBeIndependent } from './linked-kind.js';
 import type { AskedRecord, FieldMessage, PageField } from './request-page.js';
@@ -27,13 +27,16 @@ function said(values: Values, name: PageField): string {
 const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
   asked.persons.map(({ personRef }) => personRef).filter((personRef) => values.get('person')?.includes(personRef));
 
+/** As in the console. No wrong year is this near, and whoever is asked back has to attach the file again. */
+const RECENT_DAYS = 30;
+
 /**
  * A favourable paper of a later day answers a finding, so a slip in the year would void it. Asked whatever is on file: the issuer
  * learns nothing of that.
  */
-export function dateToConfirm(values: Values, { askedOn }: AskedRecord): string | undefined {
+export function dateToConfirm(values: Values, { today }: AskedRecord): string | undefined {
   const date = said(values, 'date');
-  return said(values, 'outcome') === 'adverse' && isDay(date) && date < askedOn ? date : undefined;
+  return said(values, 'outcome') === 'adverse' && isDay(date) && daysBetween(date, today) > RECENT_DAYS ? date : undefined;
 }
 
 /** What the page asks for and the form leaves out. */

@@ -635,6 +635,13 @@ test('an infected file is called so; the answer counts without it, and nobody is
   expect(body).toMatchObject({ type: '/problems/request-over', status: 409, state: 'answered' });
 });
 
+test('a finding from some weeks before it was asked for is taken at once', async () => {
+  const of = await registered();
+  const { link } = await ask(of);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse', date: today(-28) })).status).toBe(200);
+  expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
+});
+
 test('a finding with last year in its date is taken once its issuer has confirmed that very day', async () => {
   const of = await registered();
   const { link } = await ask(of);

@@ -138,7 +138,7 @@ export class LinkedAnswerService {
       const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
       if ((await obstacleToAsking(tx, request, persons)) !== null) throw new LinkOver('revoked');
-      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request), askedOn: dayOf(request.askedAt) };
+      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request) };
       const asked = { ...by, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed };

@@ -15,7 +15,6 @@ export interface AskedRecord {
   readonly issuerRole: LinkedRole;
   readonly persons: readonly { readonly personRef: string; readonly label: string }[];
   readonly expiresAt: Date;
-  readonly askedOn: string;
   readonly today: string;
 }
 
