@@ -296,6 +296,7 @@ import { OrderMeetsRevision1781800000300 } from './1781800000300-order-meets-rev
 import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-taken-back.js';
 import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-signing.js';
 import { AwaitedAfterDiversion1781800300000 } from './1781800300000-awaited-after-diversion.js';
+import { HandOverMeetsOrder1781900200000 } from './1781900200000-hand-over-meets-order.js';
 
 /** Intake's schema, oldest first. */
 
@@ -595,6 +596,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AssessmentTakenBack1781800100000,
   BarredAfterSigning1781800100100,
   AwaitedAfterDiversion1781800300000,
+  HandOverMeetsOrder1781900200000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

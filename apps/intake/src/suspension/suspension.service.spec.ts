@@ -201,6 +201,22 @@ describe('a hand-over', () => {
     expect((await under(user, ordered, await intake.given())).status).toBe(200);
   });
 
+  test('does not overtake a stop that is still being written', async () => {
+    const [one, other] = [await intake.given(), await intake.given()];
+    const [first, file] = one.returnId < other.returnId ? [one, other] : [other, one];
+    await intake.acts.query('BEGIN');
+    await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [first.returnId]);
+    const ordering = order('mona.monitor', ofNorth);
+    const waiting = `SELECT FROM pg_stat_activity
+      WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'INSERT INTO suspension_order%'`;
+    await until(async () => (await intake.outside.query(waiting)).rowCount === 1);
+    const meanwhile = await handOver(file);
+    await intake.acts.query('ROLLBACK');
+    const [ordered, again] = [await ordering, await handOver(file)];
+    await end('mona.monitor', ordered.body.suspensionId);
+    expect([meanwhile.status, ordered.status, again.status]).toEqual([503, 201, 409]);
+  });
+
   test('of somebody who has arrived waits for none', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
