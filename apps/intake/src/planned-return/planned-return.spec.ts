@@ -1953,15 +1953,18 @@ describe('a paper that is sent again', () => {
 
 describe('an answer that a case system repeats', () => {
   async function synced(facts: Parameters<typeof baselineFacts>[0]) {
-    const path = `/api/returns/${(await registered(baseline({ facts: baselineFacts(facts) }))).caseRef}`;
+    const { caseRef } = await registered(baseline({ facts: baselineFacts(facts) }));
+    const path = `/api/returns/${caseRef}`;
     const read = async (): Promise<ReturnView> => (await http.get(path).set(await as('olga.officer'))).body;
-    const by = (claims: Record<string, unknown>) => async (body: object) => {
-      const authorization = `Bearer ${await intake.issuer.forgedToken('olga.officer', { claims })}`;
-      const headers = { authorization, 'idempotency-key': randomUUID(), 'if-match': `"${String((await read()).revision)}"` };
-      const answer = await http.patch(path).set(headers).send(body);
-      return answer.ok ? (await read()).facts : answer.body.errors;
-    };
-    return { sync: by({ machine: true }), enter: by({}) };
+    const by =
+      (claims: Record<string, unknown>) =>
+      async (body: object, user: DemoUserName = 'olga.officer') => {
+        const authorization = `Bearer ${await intake.issuer.forgedToken(user, { claims })}`;
+        const headers = { authorization, 'idempotency-key': randomUUID(), 'if-match': `"${String((await read()).revision)}"` };
+        const answer = await http.patch(path).set(headers).send(body);
+        return answer.ok ? (await read()).facts : answer.body.errors;
+      };
+    return { caseRef, sync: by({ machine: true }), enter: by({}) };
   }
 
   test('is none to a new decision and keeps no bad news out, until it is named as answered anew', async () => {
@@ -1993,6 +1996,19 @@ describe('an answer that a case system repeats', () => {
       expect.objectContaining({ pointer: '#/facts/identificationChallenge', rule: 'answer-anew' }),
     );
     expect(await sync({ facts, answeredAnew: ['identificationChallenge'] })).toMatchObject(facts);
+  });
+
+  test('is not the first word of a pregnancy from outside the authority, but the second', async () => {
+    const facts = { pregnancy: 'early' };
+    const { caseRef, sync, enter } = await synced(facts);
+    await invite(caseRef, 'konrad.counsellor', 'counsellor');
+    const later = baselineWindow(baselineWindow(today()).latest);
+    await enter({ travelWindow: later });
+    expect(await sync({ facts })).toMatchObject([{ rule: 'answer-anew' }]);
+    expect(await sync({ facts }, 'konrad.counsellor')).toMatchObject(facts);
+    expect(await enter({ facts: { pregnancy: 'no' } })).toMatchObject([{ rule: 'warned-of' }]);
+    await enter({ travelWindow: baselineWindow(later.latest) });
+    expect(await sync({ facts }, 'konrad.counsellor')).toMatchObject([{ rule: 'answer-anew' }]);
   });
 
   test('is none for the later days that come with it; a person’s is taken, and so is one that warns', async () => {

@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { issuerIdentity } from '../evidence/issuer-identity.js';
 import type { Issuer } from '../evidence/read-evidence.js';
+import { isWarning } from '../facts/warnings.js';
 import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { isAtRisk } from '../journey/route.js';
@@ -14,7 +15,9 @@ import { personOnFile } from './next-revision.js';
 import type { CaseFile } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 import { factsWhenAgreed, heldBefore, sealedSources, unplannedStops } from './resent.queries.js';
+import { AUTHORITY } from './taking-back.service.js';
 import type { Change } from './warning.service.js';
+import { saidByOthers } from './who-said.queries.js';
 
 const LAPSED_YES: FieldProblem = {
   pointer: '/facts/shareWithOriginAuthorities',
@@ -61,15 +64,24 @@ export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: Case
 }
 
 /** An answer that still stands is left out too: this very request may be the one that asks it anew. */
-async function newAnswers(tx: Tx, { returnId, file, patch }: Change, { machine }: Caller) {
+async function newAnswers(tx: Tx, change: Change, caller: Caller) {
+  const { returnId, file, patch } = change;
   const then = patch.facts.shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
   const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
   const facts = nextFacts(patch.facts, {}, isLapsed ? ['shareWithOriginAuthorities'] : []);
-  const repeated = machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file, { ...patch, facts }), facts) : [];
+  const held = caller.machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file, { ...patch, facts }), facts) : [];
+  const warns = held.includes('pregnancy') && (await isFirstToWarnOfPregnancy(tx, change, caller));
+  const repeated = warns ? held.filter((name) => name !== 'pregnancy') : held;
   const gone = repeated.filter((name) => file.facts[name] !== facts[name]);
   // That she understood is said of that consent, and would contradict a file on which nobody has asked her.
   if (gone.includes('consentStatus') && facts.consentUnderstood === 'yes') repeated.push('consentUnderstood');
   return { facts: nextFacts(facts, {}, repeated), problems: [...(isLapsed ? [LAPSED_YES] : []), ...gone.map(oldAnswer)] };
+}
+
+/** What only the authority had said, nobody outside repeats: passed over, it would leave an officer free to enter `no` without a paper. */
+async function isFirstToWarnOfPregnancy(tx: Tx, { returnId, file }: Change, { roles }: Caller): Promise<boolean> {
+  if ((file.facts.pregnancy ?? 'unknown') !== 'unknown' || roles.some((role) => AUTHORITY.includes(role))) return false;
+  return !(await saidByOthers(tx, returnId, ['pregnancy'])).some(isWarning);
 }
 
 /** Whether each counts as it reads: one that names nobody, for everybody. */
