@@ -17,14 +17,14 @@ const STORE = `
       AS d (return_id, state, reasons, since, next_change_at, attention, event_version, due_at, turn_of, turn_about)
    WHERE p.return_id = d.return_id`;
 
-/** The same safeguards may stand open for other reasons, which others have to answer; and a case may weigh more, so that others sign. */
+/** The same safeguards may stand open for other reasons, which others have to answer; and a case may weigh more, so that others sign and it is listed earlier. */
 const TURN = `
-  UPDATE planned_return p SET turn_of = d.turn_of, turn_about = d.turn_about
-    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}) AS d (return_id, turn_of, turn_about)
-   WHERE p.return_id = d.return_id AND (p.turn_of, p.turn_about) IS DISTINCT FROM (d.turn_of, d.turn_about)`;
+  UPDATE planned_return p SET turn_of = d.turn_of, turn_about = d.turn_about, due_at = to_timestamp(d.due_at / 1000)
+    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}) AS d (return_id, turn_of, turn_about, due_at)
+   WHERE p.return_id = d.return_id AND (p.turn_of, p.turn_about, p.due_at) IS DISTINCT FROM (d.turn_of, d.turn_about, to_timestamp(d.due_at / 1000))`;
 
-/** In these, whose turn it is may change while the state and its reasons stay. A suspension keeps its causes also when they are answered. */
-const TURNS_WITHIN: readonly ReturnState[] = ['blocked', 'ready-for-decision', 'suspended'];
+/** In these, turn and rank may change while the state and its reasons stay. A suspension keeps its causes also when they are answered. */
+const TURNS_WITHIN: readonly ReturnState[] = ['blocked', 'awaiting-support', 'ready-for-decision', 'suspended'];
 
 /** Writes derived states set-wise; the returns are locked already, and the database refuses a state that the rows do not justify. */
 export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[], at: Date): Promise<void> {
@@ -43,6 +43,7 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
       listParameter(still.map(({ returnId }) => returnId)),
       listParameter(still.map(({ turnOf }) => turnOf)),
       listParameter(still.map(({ turnAbout }) => turnAbout)),
+      listParameter(still.map(({ dueAt }) => millisecondsOf(dueAt))),
     ]);
   const changed = changes.filter(({ unchanged }) => !unchanged);
   if (changed.length === 0) return;

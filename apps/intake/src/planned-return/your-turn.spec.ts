@@ -1,10 +1,12 @@
 import type { DemoUserName } from '@safeguard/identity';
+import { Transactions } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, becomes, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
+import { CaseStateService } from './case-state.service.js';
 import { isTurnOf } from './your-turn.js';
 import type { NextStep } from './your-turn.js';
 
@@ -243,6 +245,24 @@ test('a suspended approval waits for the partner, then for whoever may confirm i
   expect(await stored()).toEqual({ state: 'suspended', turn_of: 'partner-coordinator', turn_about: null });
   await addConfirmation(intake.projections, file.returnId, EIGHT);
   expect(await stored()).toEqual({ state: 'suspended', turn_of: 'senior-officer', turn_about: 'reconfirmation' });
+});
+
+test.each([
+  ['ready-for-decision', EIGHT],
+  ['awaiting-support', null],
+])('a case that stays %s moves up in the worklist with its level', async (state, confirmed) => {
+  const file = await intake.given({ confirmed });
+  const stored = async () => {
+    const hour = `SELECT state, date_part('hour', due_at AT TIME ZONE 'UTC') AS rank FROM planned_return WHERE return_id = $1`;
+    return (await intake.outside.query(hour, [file.returnId])).rows[0];
+  };
+  await workOut(file);
+  expect(await stored()).toEqual({ state, rank: 3 });
+  await intake.outside.query(`UPDATE risk_review SET overall_level = 'elevated' WHERE return_id = $1`, [file.returnId]);
+  // Not by making it due, which alone has the whole row written.
+  const olga = { userId: OLGA.user, organisation: file.organisation, roles: ['officer'] };
+  await intake.app.get(Transactions).run(olga, (tx) => intake.app.get(CaseStateService).rederive(tx, [file.returnId], intake.clock.now()));
+  expect(await stored()).toEqual({ state, rank: 2 });
 });
 
 test('returns that are suspended by order wait for whoever can end it', async () => {
