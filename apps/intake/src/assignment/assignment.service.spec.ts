@@ -145,6 +145,35 @@ describe('one pair of eyes', () => {
       await decideAnew(file);
     });
 
+    test('locks no return on which the person stands on one side only', async () => {
+      const [file, selim] = [await proposed(), await account('selim.senior')];
+      await intake.act('sara.senior', file, 'second-approval', SECOND);
+      await intake.acts.query('BEGIN');
+      await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
+      const linking = intake.outside.query(`SET LOCAL lock_timeout = '5s';
+        INSERT INTO account_person (user_id, person, recorded_by, recorded_at)
+        SELECT u, 'claim:staff-9', u, now() FROM unnest(ARRAY['${selim}', 'https://accounts.example|selim']) u`);
+      await Promise.allSettled([linking]);
+      await intake.acts.query('ROLLBACK');
+      await expect(linking).resolves.toBeDefined();
+    });
+
+    test('suspends what the assessor only re-confirmed, until another does', async () => {
+      const [file, omar] = [await intake.given(), await account('omar.officer')];
+      await addAssessment(intake, file, ASSESSOR);
+      await intake.act('olga.officer', file, 'decision', APPROVE);
+      await intake.outside.query(`SELECT suspend_approval(return_id, approval_id, '{G-08}') FROM approval WHERE return_id = $1`, [
+        file.returnId,
+      ]);
+      await intake.act('omar.officer', file, 'reconfirmation', SECOND);
+      await link(omar, 'https://accounts.example|omar');
+      expect(await intake.stateOf(file)).toBe('approved');
+      await link(omar, ASSESSOR);
+      expect(await intake.stateOf(file)).toBe('suspended');
+      expect(await intake.act('omar.officer', file, 'reconfirmation', SECOND)).toMatchObject(refusedAsOnePerson);
+      expect((await intake.act('sara.senior', file, 'reconfirmation', SECOND)).body).toMatchObject({ state: 'approved' });
+    });
+
     test('suspends where issuers say that the deputy of a signer is the assessor', async () => {
       const [file, deputy] = [await proposed(), await account('sonja.senior')];
       await addAssessment(intake, file, ASSESSOR);

@@ -297,6 +297,7 @@ import { AssessmentTakenBack1781800100000 } from './1781800100000-assessment-tak
 import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-signing.js';
 import { AwaitedAfterDiversion1781800300000 } from './1781800300000-awaited-after-diversion.js';
 import { HandOverMeetsOrder1781900200000 } from './1781900200000-hand-over-meets-order.js';
+import { LinksJudgeConflicts1781900200100 } from './1781900200100-links-judge-conflicts.js';
 
 /** Intake's schema, oldest first. */
 
@@ -597,6 +598,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   BarredAfterSigning1781800100100,
   AwaitedAfterDiversion1781800300000,
   HandOverMeetsOrder1781900200000,
+  LinksJudgeConflicts1781900200100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
