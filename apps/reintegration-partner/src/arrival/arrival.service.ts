@@ -76,11 +76,7 @@ export class ArrivalService {
     const there = arrived.flatMap(({ caseRef, arrivedAt }) =>
       arrivedAt !== null && arrivedAt >= (left.get(caseRef) ?? arrivedAt) ? [caseRef] : [],
     );
-    // What she said of visits while no departure stood reached no plan.
-    const whoSays = (isNo: boolean): string[] => there.filter((caseRef) => cases.get(caseRef)?.need.monitoringDeclined === isNo);
-    await this.followUps.decline(tx, whoSays(true));
     await this.followUps.goOn(tx, there);
-    await this.followUps.resume(tx, whoSays(false));
     await this.followUps.setAside(
       tx,
       arrived.map(({ caseRef }) => caseRef).filter((caseRef) => !there.includes(caseRef)),
@@ -92,6 +88,11 @@ export class ArrivalService {
     await keepNotMet(
       tx,
       rows.filter(({ caseRef }) => notMet.includes(caseRef)),
+    );
+    await this.followChoices(
+      tx,
+      before,
+      rows.flatMap(({ caseRef }) => cases.get(caseRef) ?? []),
     );
     // After a diversion T-10 begins anew: an alarm that somebody took on would swallow the next one, and nothing else would close it.
     const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
@@ -113,6 +114,17 @@ export class ArrivalService {
       tx,
       alone.map((row) => aloneAlarm(row, this.clock.now())),
     );
+  }
+
+  /** What she said of visits while no departure stood reached no plan. Of a no that the facts have lost, monitors are told (AL-44). */
+  private async followChoices(tx: Tx, before: readonly ArrivalBefore[], cases: readonly SupportCase[]): Promise<void> {
+    const hadDeclined = new Set(before.flatMap(({ caseRef, monitoringDeclined }) => (monitoringDeclined ? [caseRef] : [])));
+    const no = cases.flatMap(({ caseRef, choiceDeclined }) => (choiceDeclined ? [caseRef] : []));
+    const yes = cases.flatMap(({ caseRef, choiceDeclined, choiceAt }) =>
+      hadDeclined.has(caseRef) && !choiceDeclined && choiceAt !== null ? [{ caseRef, recordedAt: choiceAt.toISOString() }] : [],
+    );
+    await this.followUps.decline(tx, no);
+    await this.followUps.resume(tx, yes);
   }
 
   /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */

@@ -1455,7 +1455,7 @@ describe('follow-ups', () => {
 
   test('CN-05 given again resumes the visit that is due and those ahead, these also where there never was a plan', async () => {
     const says = (caseRef: string, revision: number, monitoringChoice: string) => {
-      const { facts: known, ...more } = facts();
+      const { facts: known, ...more } = facts({ recordedAt: service.clock.now().toISOString() });
       return messageOf(ReturnRevised, { ...more, caseRef, revision, facts: { ...known, monitoringChoice } });
     };
     const states = async (caseRef: string) => (await followUps(caseRef)).map(({ state }) => state);
@@ -1493,7 +1493,7 @@ describe('follow-ups', () => {
     const caseRef = await arrived();
     const [first] = await followUps(caseRef);
     expect((await report(first?.id ?? '', { wish: 'stop' })).body).toMatchObject({ stopped: true });
-    const { facts: known, ...more } = facts();
+    const { facts: known, ...more } = facts({ recordedAt: service.clock.now().toISOString() });
     // Of messages that come together the newest is read: nobody hears that the person had declined.
     await service.send(messageOf(ReturnRevised, { ...more, caseRef, revision: 3, facts: { ...known, monitoringChoice: 'accepted' } }));
     await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
@@ -1511,7 +1511,7 @@ describe('follow-ups', () => {
     const unreached = { ...danger, contact: 'not-reached', retrafficking: 'unknown' };
     for (const news of [danger, { ...danger, retrafficking: 'suspected' }, undated, undated, unreached, unreached, no])
       expect((await report(id, news)).status).toBe(201);
-    const { facts: known, ...more } = facts();
+    const { facts: known, ...more } = facts({ recordedAt: happenedAt });
     await service.send(messageOf(ReturnRevised, { ...more, caseRef, revision: 3, facts: { ...known, monitoringChoice: 'accepted' } }));
     await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
     for (const old of [danger, no]) expect((await report(id, old)).body.type).toBe('/problems/already-reported');
@@ -2053,6 +2053,44 @@ describe('at the same moment', () => {
     for (const batch of batches) await service.asSystem((tx) => service.app.get(IntakeFactsService).ask(tx, batch.map(says)));
     expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
     if (declined) await alarm(caseRef, 'AL-44');
+  });
+
+  /** Each word is a revision with what it says of visits, or a departure with the revision that it names. */
+  async function hear(caseRef: string, story: string, recordedAt = DEPARTED): Promise<void> {
+    for (const word of story.split(' ')) {
+      const [monitoringChoice, revision] = [word.slice(0, -2), Number(word.at(-1))];
+      const revised = facts({ caseRef, revision, recordedAt, facts: { ...facts().facts, monitoringChoice } });
+      await service.asSystem((tx) =>
+        word.startsWith('left')
+          ? service.app.get(ReturnEventService).depart(tx, [departed(caseRef, { revision, version: 7 + revision })])
+          : service.app.get(IntakeFactsService).ask(tx, [revised]),
+      );
+    }
+  }
+
+  test.each([
+    ['declined-2 unknown-3 left-1', true],
+    ['unknown-3 declined-2 left-1', true],
+    ['left-1 declined-2 unknown-3 left-3', true],
+    ['left-3 unknown-3 declined-2', true],
+    ['declined-2 unknown-4 accepted-3 left-1', false],
+  ])('only a later yes ends her no to visits: %s', async (story, declined) => {
+    const caseRef = newId();
+    await hear(caseRef, `accepted-1 ${story}`);
+    expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
+    if (declined) await alarm(caseRef, 'AL-44');
+  });
+
+  test.each(['accepted-2', 'unknown-3 accepted-2', 'left-1'])('only a later yes ends her no to the partner: not %s', async (late) => {
+    const caseRef = await onTheWay();
+    const isVisited = async () => (await followUps(caseRef)).some(({ state }) => state === 'planned');
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    await report((await followUps(caseRef))[0]!.id, { wish: 'stop' });
+    await hear(caseRef, late);
+    expect(await isVisited()).toBe(false);
+    await hear(caseRef, 'accepted-5', '2027-03-23T14:01:00.000Z');
+    expect(await isVisited()).toBe(true);
   });
 
   test('a loss is dated after whatever it waited for, which may have ended the same alert', async () => {

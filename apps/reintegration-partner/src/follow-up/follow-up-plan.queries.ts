@@ -56,6 +56,10 @@ export function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<
   );
 }
 
+export async function noteStop(tx: Tx, caseRef: string, at: Date): Promise<void> {
+  await tx.query('UPDATE arrival SET stopped_at = greatest(stopped_at, $2) WHERE case_ref = $1', [caseRef, at]);
+}
+
 export async function hasDeclined(tx: Tx, caseRef: string): Promise<boolean> {
   const rows = await tx.query<object[]>('SELECT FROM arrival WHERE case_ref = $1 AND monitoring_declined', [caseRef]);
   return rows.length > 0;
@@ -74,18 +78,26 @@ export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<st
   return overdue.map(({ id }) => id);
 }
 
+export interface YesToVisits {
+  readonly caseRef: string;
+  /** Of the revision that has it. */
+  readonly recordedAt: string;
+}
+
 /**
  * The persons want to be visited again after they had declined it. Answers those who have arrived, for whom there may never have been a plan.
+ * A yes from before they told a partner to stop is none, however late it comes. Of one moment it counts, as it does in intake.
  */
 export async function acceptMonitoring(
   tx: Tx,
-  caseRefs: readonly string[],
+  said: readonly YesToVisits[],
 ): Promise<(FollowedCase & { readonly arrivedAt: Date; readonly moreFollowUps: boolean })[]> {
   const [accepted] = await tx.query<[(FollowedCase & { arrivedAt: Date; moreFollowUps: boolean; state: string })[], number]>(
-    `UPDATE arrival SET monitoring_declined = false WHERE case_ref = ANY ($1::uuid[]) AND monitoring_declined
+    `UPDATE arrival SET monitoring_declined = false FROM unnest($1::uuid[], $2::timestamptz[]) AS yes (ref, at)
+     WHERE case_ref = yes.ref AND monitoring_declined AND (stopped_at IS NULL OR stopped_at <= yes.at)
      RETURNING case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
        arrived_at AS "arrivedAt", more_follow_ups AS "moreFollowUps", state`,
-    [caseRefs],
+    [said.map(({ caseRef }) => caseRef), said.map(({ recordedAt }) => recordedAt)],
   );
   return accepted.filter(({ state }) => state === 'confirmed');
 }

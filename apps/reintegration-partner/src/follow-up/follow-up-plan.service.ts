@@ -12,10 +12,12 @@ import {
   fillCountries,
   insertPlan,
   moveToAuthority,
+  noteStop,
   resumePlans,
   setPlansAside,
   stopPlans,
 } from './follow-up-plan.queries.js';
+import type { YesToVisits } from './follow-up-plan.queries.js';
 import { nextEventVersion } from './follow-up.queries.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -54,6 +56,12 @@ export class FollowUpPlanService {
     await this.stop(tx, caseRefs);
   }
 
+  /** She told a partner. No revision has that yet, so only its hour tells an older yes from a new one. */
+  async declineHere(tx: Tx, caseRef: string, at: Date): Promise<void> {
+    await noteStop(tx, caseRef, at);
+    await this.decline(tx, [caseRef]);
+  }
+
   /** Nobody is there to be visited: the departure was taken back, or the person has died. */
   async stop(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
@@ -84,10 +92,10 @@ export class FollowUpPlanService {
   }
 
   /** CN-05 given again: the visits go on, with the one that is due. Else a false no would cost her half a year, or the last visit. */
-  async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length === 0) return;
+  async resume(tx: Tx, said: readonly YesToVisits[]): Promise<void> {
+    if (said.length === 0) return;
     const at = this.clock.now();
-    const arrived = await acceptMonitoring(tx, caseRefs);
+    const arrived = await acceptMonitoring(tx, said);
     await resumePlans(
       tx,
       arrived.map(({ caseRef }) => caseRef),

@@ -120,7 +120,7 @@ export class FollowUpService {
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
       const stopped = dto.wish === 'stop';
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
-      if (stopped) await this.plans.decline(tx, [caseRef]);
+      if (stopped) await this.plans.declineHere(tx, caseRef, at);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
       const secondInARow = notReached && (await asSystem(tx, () => missedBefore(tx, followUp.followUpId)));
@@ -187,7 +187,7 @@ export class FollowUpService {
     // First, for its lock.
     const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
     if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
-    await asSystem(tx, () => this.plans.decline(tx, [caseRef]));
+    await asSystem(tx, () => this.plans.declineHere(tx, caseRef, at));
     const found = { adverse, stopped: true };
     await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, month: 0, version, at: at.toISOString(), last: true })]);
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);

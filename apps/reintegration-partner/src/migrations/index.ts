@@ -75,6 +75,7 @@ import { OnceVetted1781600100000 } from './1781600100000-once-vetted.js';
 import { RefusalNamed1781600400000 } from './1781600400000-refusal-named.js';
 import { LastChoice1781800200000 } from './1781800200000-last-choice.js';
 import { NothingUnknown1781800200001 } from './1781800200001-nothing-unknown.js';
+import { NoToVisitsStands1781900300000 } from './1781900300000-no-to-visits-stands.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -160,4 +161,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SystemOrNot1781700600000,
   LastChoice1781800200000,
   NothingUnknown1781800200001,
+  NoToVisitsStands1781900300000,
 ];

@@ -63,6 +63,7 @@ export class IntakeFactsService {
       revision: record.revision,
       refusedRevision: record.refusedRevision ?? null,
       choiceRevision: hasChoice(record) ? record.revision : 0,
+      choiceDeclined: declines(record),
       recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);
@@ -114,7 +115,7 @@ export class IntakeFactsService {
     await this.followUps.resume(
       tx,
       revised.flatMap(({ caseRef, phase, record }) =>
-        phase === 'departed' && record.facts.monitoringChoice === 'accepted' ? [caseRef] : [],
+        phase === 'departed' && record.facts.monitoringChoice === 'accepted' ? [{ caseRef, recordedAt: record.recordedAt }] : [],
       ),
     );
     const toWrite: string[] = [];
@@ -169,11 +170,22 @@ export class IntakeFactsService {
 
   /** Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it. */
   private async followChoices(tx: Tx, superseded: readonly FactsOnRecord[]): Promise<void> {
-    const choices = new Map(superseded.map(({ caseRef, facts }) => [caseRef.toLowerCase(), facts.monitoringChoice]));
-    const abroad = await noteChoices(tx, superseded);
-    const whoHas = (choice: string): string[] => abroad.filter((caseRef) => choices.get(caseRef) === choice);
-    await this.followUps.decline(tx, whoHas('declined'));
-    await this.followUps.resume(tx, whoHas('accepted'));
+    const said = superseded.map((record) => ({
+      caseRef: record.caseRef.toLowerCase(),
+      revision: record.revision,
+      recordedAt: record.recordedAt,
+      choiceDeclined: declines(record),
+    }));
+    const abroad = await noteChoices(tx, said);
+    const last = said.filter(({ caseRef }) => abroad.includes(caseRef));
+    await this.followUps.decline(
+      tx,
+      last.flatMap(({ caseRef, choiceDeclined }) => (choiceDeclined ? [caseRef] : [])),
+    );
+    await this.followUps.resume(
+      tx,
+      last.filter(({ choiceDeclined }) => !choiceDeclined),
+    );
   }
 
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
@@ -195,5 +207,7 @@ export class IntakeFactsService {
 }
 
 const isLater = (record: FactsOnRecord, than: FactsOnRecord): boolean => record.revision > than.revision;
+
+const declines = ({ facts }: FactsOnRecord): boolean => facts.monitoringChoice === 'declined';
 
 const hasChoice = ({ facts }: FactsOnRecord): boolean => facts.monitoringChoice === 'accepted' || facts.monitoringChoice === 'declined';

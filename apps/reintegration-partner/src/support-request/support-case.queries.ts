@@ -11,6 +11,7 @@ export interface CaseUpsert {
   readonly refusedRevision: number | null;
   /** The revision, if it says yes or no to visits; else 0. */
   readonly choiceRevision: number;
+  readonly choiceDeclined: boolean;
   readonly recordedAt: string;
   readonly requestId: string;
 }
@@ -43,10 +44,12 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
-    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, choice_revision, revised_at, request_version, support_request_id)
-     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."choiceRevision", r."recordedAt", 1, r."requestId"
+    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, choice_revision, choice_declined, choice_at,
+       revised_at, request_version, support_request_id)
+     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."choiceRevision", r."choiceDeclined",
+       CASE WHEN r."choiceRevision" > 0 THEN r."recordedAt" END, r."recordedAt", 1, r."requestId"
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer,
-       "choiceRevision" integer, "recordedAt" timestamptz, "requestId" uuid)
+       "choiceRevision" integer, "choiceDeclined" boolean, "recordedAt" timestamptz, "requestId" uuid)
      -- Of an erased person nothing is kept that arrives late, or again.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
@@ -54,6 +57,8 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
        support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision,
        choice_revision = greatest(coalesce(c.choice_revision, c.revision), excluded.choice_revision),
+       choice_declined = CASE WHEN excluded.choice_revision > 0 THEN excluded.choice_declined ELSE c.choice_declined END,
+       choice_at = coalesce(excluded.choice_at, c.choice_at),
        phase = CASE WHEN c.phase = 'refused' AND coalesce(excluded.refused_revision, excluded.revision) > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
      RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, NULL AS "leftOn",
@@ -79,14 +84,18 @@ async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<s
   return new Map(rows.map((row) => [row.caseRef, row]));
 }
 
-/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers for whom it is the last word since they left. */
-export async function noteChoices(tx: Tx, said: readonly Pick<CaseUpsert, 'caseRef' | 'revision'>[]): Promise<string[]> {
+/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers those abroad whose last word it is. */
+export async function noteChoices(
+  tx: Tx,
+  said: readonly Pick<CaseUpsert, 'caseRef' | 'revision' | 'choiceDeclined' | 'recordedAt'>[],
+): Promise<string[]> {
   if (said.length === 0) return [];
   const [noted] = await tx.query<[{ caseRef: string; isAbroad: boolean }[], number]>(
-    `UPDATE support_case c SET choice_revision = r.revision FROM unnest($1::uuid[], $2::integer[]) AS r (case_ref, revision)
+    `UPDATE support_case c SET choice_revision = r.revision, choice_declined = r.declined, choice_at = r.at
+     FROM unnest($1::uuid[], $2::integer[], $3::boolean[], $4::timestamptz[]) AS r (case_ref, revision, declined, at)
      WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
-     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AND r.revision >= c.event_revision AS "isAbroad"`,
-    [said.map(({ caseRef }) => caseRef), said.map(({ revision }) => revision)],
+     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AS "isAbroad"`,
+    (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => said.map((each) => each[field])),
   );
   return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
 }
@@ -180,6 +189,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
+       c.choice_declined OR r.monitoring_declined AS "choiceDeclined", c.choice_at AS "choiceAt",
        CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
          FROM follow_up f WHERE f.case_ref = c.case_ref) AND (SELECT count(*) = 0 FROM concern w WHERE w.case_ref = c.case_ref) END IS TRUE AS "endedWell",
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,
