@@ -94,6 +94,16 @@ describe('changes made by a superuser', () => {
     }),
   );
 
+  test('a forged checkpoint is followed only as far as the log goes', () =>
+    undone(['audit_checkpoint'], async () => {
+      await log.outside.query(`UPDATE audit_checkpoint SET size = 100000, note = 'forged' WHERE size = 605`);
+      expect((await findingsIn()).slice(0, 4).map(({ fault }) => fault)).toEqual([
+        'is not signed by the log',
+        'the log breaks off at 605',
+        `is missing, but ${witness.name} cosigned it`,
+      ]);
+    }));
+
   test('every kept checkpoint is compared, also behind two of one size', async () => {
     const sizes = [0, 100, 100, 200, 255, 255];
     const found = await findingsIn(sizes.map((size) => ({ origin: log.keys.origin, size, root: Buffer.alloc(32) })));

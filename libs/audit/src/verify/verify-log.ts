@@ -91,10 +91,11 @@ class Walk {
       number = held.number ?? number;
       const size = signed?.size ?? held.size;
       if (size < previous || !Number.isSafeInteger(size)) continue;
-      previous = size;
       this.origin = signed?.origin ?? this.origin;
       this.before = undefined;
-      await this.growTo(size, held.number !== undefined);
+      await this.growTo(size, { isOneBatch: held.number !== undefined, isSigned: signed !== undefined });
+      previous = this.frontier.size;
+      if (previous < size) this.report({ place, fault: `the log breaks off at ${String(previous)}` });
       if (signed === undefined) continue;
       for (const { name } of cosigners) this.cosigned.set(name, { count: (this.cosigned.get(name)?.count ?? 0) + 1, size });
       if ((await this.frontier.root()).equals(signed.root)) agreed = size;
@@ -123,10 +124,12 @@ class Walk {
     }
   }
 
-  private async growTo(size: number, isOneBatch: boolean): Promise<void> {
+  private async growTo(size: number, { isOneBatch, isSigned }: Record<'isOneBatch' | 'isSigned', boolean>): Promise<void> {
     while (this.frontier.size < size) {
       const index = this.frontier.size;
       if (index >= this.last) await this.load(index);
+      // A size that nobody signed may be any: walking up to it would keep the verifier from all that follows.
+      if (!isSigned && !this.held.has(index) && index > Math.max(...this.held.keys())) return;
       const { leaf, inTile } = this.held.get(index) ?? { leaf: undefined, inTile: undefined };
       const { hash, findings } = checkLeaf(index, leaf, inTile);
       // What is missing at the beginning may have ended: only a later entry says so.
