@@ -59,17 +59,29 @@ function stricter(rule: SafeguardRule, by: StrengthenedRule, place: (part: strin
   const lift = by.lift ?? (effect === rule.effect ? rule.lift : 'none');
   if (LIFTS.indexOf(lift) > LIFTS.indexOf(rule.lift))
     throw new RuleError(`lift ${lift} is wider than ${rule.lift}, the lift in the core`, place('lift'));
+  // What stands in the way of a lift, such as a note against the place, is read from the conditions that a constant replaces.
+  if (lift === 'L1' && (by.alsoApplies === true || by.alsoMet === false))
+    throw new RuleError(
+      'what is to apply always or be met never cannot keep its lift (L1); say lift: none',
+      place(by.alsoMet === false ? 'met' : 'applies'),
+    );
   // Whoever decides knows the lifts of the core, and lifts nothing that is a bar: without its lift it is one.
   const isLiftAbolished = effect === 'blocks' && rule.lift === 'L1' && lift !== 'L1';
   return {
     ...rule,
     effect: isLiftAbolished ? 'absolute-bar' : effect,
     lift,
-    applies: by.alsoApplies === undefined ? rule.applies : `(${String(rule.applies)}) || (${String(by.alsoApplies)})`,
-    met: by.alsoMet === undefined ? rule.met : `(${String(rule.met)}) && (${String(by.alsoMet)})`,
+    applies: joined(rule.applies, '||', by.alsoApplies),
+    met: joined(rule.met, '&&', by.alsoMet),
     explanation: `${rule.explanation} ${by.reason}`,
     sources: [...rule.sources, ...by.sources],
   };
+}
+
+/** A constant that decides alone has to stand alone. */
+function joined(core: string | boolean, by: '||' | '&&', also: string | boolean | undefined): string | boolean {
+  if (also === undefined) return core;
+  return also === (by === '||') ? also : `(${String(core)}) ${by} (${String(also)})`;
 }
 
 function shorter(

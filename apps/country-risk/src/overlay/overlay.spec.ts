@@ -201,6 +201,14 @@ describe('an overlay that weakens does not load, and says file, line and rule', 
     expect(adding('SG-AT-01')).toBe('loads');
   });
 
+  test('a safeguard without a lift may apply always and be met never, and not the reverse', () => {
+    expect(strengthening('SG-03', 'alsoApplies: true', 'alsoMet: false')).toBe('loads');
+    const rule = rulebookFor(loadRulebook(folder), 'AT').safeguards.find(({ code }) => code === 'SG-03');
+    expect([rule?.applies.source, rule?.met.source]).toEqual(['true', 'false']);
+    for (const line of ['alsoApplies: false', 'alsoMet: true']) expect(strengthening('SG-03', line)).toContain('decides alone');
+    for (const line of ['alsoApplies: true', 'alsoMet: false']) expect(strengthening('SG-04', line)).toContain('cannot keep its lift');
+  });
+
   test('a safeguard whose lift a State abolishes is a bar there: nobody lifts it by the rules of the core', () => {
     const effectIn = (state: string) => rulebookFor(loadRulebook(folder), state).safeguards.find(({ code }) => code === 'SG-04')?.effect;
     expect(strengthening('SG-04', 'lift: none')).toBe('loads');
