@@ -1,4 +1,4 @@
-import type { ReturnDeparted } from '@safeguard/contracts';
+import type { ReturnDeparted, ReturnReopened } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
 export interface HarmReport {
@@ -39,7 +39,17 @@ export async function isAnyNamedLater(tx: Tx, caseRefs: readonly string[]): Prom
 }
 
 export async function fillCountries(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-  await tx.query(`UPDATE taken_to t SET country = r.country FROM reviewed_return r WHERE ${NAMED_LATER}`, [caseRefs]);
+  await tx.query(`UPDATE taken_to t SET country = r.country, named_revision = r.revision FROM reviewed_return r WHERE ${NAMED_LATER}`, [
+    caseRefs,
+  ]);
+}
+
+export async function forgetLaterPlans(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
+  await tx.query(
+    `UPDATE taken_to t SET country = NULL, named_revision = NULL FROM unnest($1::uuid[], $2::int[], $3::int[]) AS n (case_ref, version, revision)
+      WHERE t.case_ref = n.case_ref AND t.version < n.version AND t.named_revision > n.revision`,
+    (['caseRef', 'version', 'revision'] as const).map((field) => reopenings.map((one) => one[field])),
+  );
 }
 
 export async function insertReports(tx: Tx, reports: readonly HarmReport[]): Promise<void> {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
-import type { ReturnDeparted } from '@safeguard/contracts';
+import type { ReturnDeparted, ReturnReopened } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, roundedUp } from '@safeguard/platform';
@@ -8,6 +8,7 @@ import type { IncidentsView } from './country.dto.js';
 import {
   countIncidents,
   fillCountries,
+  forgetLaterPlans,
   insertDepartures,
   insertReports,
   isAnyNamedLater,
@@ -52,6 +53,12 @@ export class IncidentService {
     const before = await countIncidents(tx);
     await fillCountries(tx, caseRefs);
     await this.tellWhatIsNew(tx, before);
+  }
+
+  /** A plan made since she is back may have overtaken word of that, and was then taken for where she had been removed to. */
+  async noteReopenings(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
+    await lockIncidents(tx);
+    await forgetLaterPlans(tx, reopenings);
   }
 
   async noteHarm(tx: Tx, reports: readonly HarmReport[]): Promise<void> {

@@ -16,6 +16,7 @@ import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
 import { CountryNamedLater1781700800000 } from '../migrations/1781700800000-country-named-later.js';
+import { CountryNamedBy1781900300001 } from '../migrations/1781900300001-country-named-by.js';
 import { ReplayService } from '../review/replay.service.js';
 import { StandingService } from '../review/standing.service.js';
 import { StoredReviewService } from '../review/stored-review.service.js';
@@ -246,6 +247,17 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
     expect(await marks('KE')).toEqual(NONE);
   });
 
+  test.each([
+    ['leaves a plan that overtook it', 'UG', { version: 4, revision: 1 }, NONE],
+    ['stays on a country named before it', 'TZ', { version: 4, revision: 2 }, FEW],
+    ['stays where it is older than the removal', 'RW', { version: 2, revision: 1 }, FEW],
+  ])('at word that she is back, %s', async (_, country, when, expected) => {
+    const caseRef = randomUUID();
+    const back = messageOf(ReturnReopened, { caseRef, ...when, authority: 'authority-north', destinationCountry: null, at });
+    for (const message of [left(caseRef, null, '05-01', 3, true), concern(caseRef), named(caseRef, country, 2), back]) await heard(message);
+    expect(await marks(country)).toEqual(expected);
+  });
+
   test('is left by somebody who departed before the upgrade', async () => {
     const [caseRef, migration] = [randomUUID(), new IncidentMarks1780100000000()];
     await heard(left(caseRef, 'AM'));
@@ -253,6 +265,7 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
     await migration.down(db);
     await migration.up(db);
     await new CountryNamedLater1781700800000().up(db);
+    await new CountryNamedBy1781900300001().up(db);
     await heard(concern(caseRef));
     expect(await marks('AM')).toEqual(FEW);
   });

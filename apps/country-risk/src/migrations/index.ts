@@ -30,6 +30,7 @@ import { OutdatedLowerings1781700100000 } from './1781700100000-outdated-lowerin
 import { CountryNamedLater1781700800000 } from './1781700800000-country-named-later.js';
 import { DepartedAhead1781800000200 } from './1781800000200-departed-ahead.js';
 import { OwnReviews1781800000400 } from './1781800000400-own-reviews.js';
+import { CountryNamedBy1781900300001 } from './1781900300001-country-named-by.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -70,4 +71,5 @@ export const MIGRATIONS: MigrationClass[] = [
   CountryNamedLater1781700800000,
   DepartedAhead1781800000200,
   OwnReviews1781800000400,
+  CountryNamedBy1781900300001,
 ];

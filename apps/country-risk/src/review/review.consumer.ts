@@ -41,7 +41,10 @@ export class ReviewConsumer {
 
   @EventPattern<string>(ReturnReopened.type)
   async onReopened(@Payload() batch: Received<ReturnReopened>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh, { isOpen: true }));
+    await this.inbox.batch(batch, async (tx, fresh) => {
+      await this.reviews.follow(tx, fresh, { isOpen: true });
+      await this.incidents.noteReopenings(tx, fresh);
+    });
   }
 
   /** Only the facts name the countries on the way, and they may come after the departure and an event there. */
