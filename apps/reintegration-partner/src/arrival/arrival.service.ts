@@ -120,8 +120,8 @@ export class ArrivalService {
   private async followChoices(tx: Tx, before: readonly ArrivalBefore[], cases: readonly SupportCase[]): Promise<void> {
     const hadDeclined = new Set(before.flatMap(({ caseRef, monitoringDeclined }) => (monitoringDeclined ? [caseRef] : [])));
     const no = cases.flatMap(({ caseRef, choiceDeclined }) => (choiceDeclined ? [caseRef] : []));
-    const yes = cases.flatMap(({ caseRef, choiceDeclined, choiceAt }) =>
-      hadDeclined.has(caseRef) && !choiceDeclined && choiceAt !== null ? [{ caseRef, recordedAt: choiceAt.toISOString() }] : [],
+    const yes = cases.flatMap(({ caseRef, choiceDeclined, acceptedAt }) =>
+      hadDeclined.has(caseRef) && !choiceDeclined && acceptedAt !== null ? [{ caseRef, recordedAt: acceptedAt.toISOString() }] : [],
     );
     await this.followUps.decline(tx, no);
     await this.followUps.resume(tx, yes);

@@ -2072,9 +2072,10 @@ describe('at the same moment', () => {
     ['declined-2 unknown-3 left-1', true],
     ['unknown-3 declined-2 left-1', true],
     ['left-1 declined-2 unknown-3 left-3', true],
-    ['left-3 unknown-3 declined-2', true],
+    ['left-3 unknown-3 declined-2', false],
+    ['declined-2 unknown-3 left-3', false],
     ['declined-2 unknown-4 accepted-3 left-1', false],
-  ])('only a later yes ends her no to visits: %s', async (story, declined) => {
+  ])('a no to visits stands until a yes, unless it left the facts before she left: %s', async (story, declined) => {
     const caseRef = newId();
     await hear(caseRef, `accepted-1 ${story}`);
     expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
