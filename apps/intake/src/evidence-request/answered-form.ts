@@ -27,8 +27,8 @@ function said(values: Values, name: PageField): string {
 const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
   asked.persons.map(({ personRef }) => personRef).filter((personRef) => values.get('person')?.includes(personRef));
 
-/** As in the console. No wrong year is this near, and whoever is asked back has to attach the file again. */
-const RECENT_DAYS = 30;
+/** No wrong month or year is this near, and whoever is asked back has to attach the file again. */
+const RECENT_DAYS = 14;
 
 /**
  * A favourable paper of a later day answers a finding, so a slip in the year would void it. Asked whatever is on file: the issuer

@@ -635,10 +635,11 @@ test('an infected file is called so; the answer counts without it, and nobody is
   expect(body).toMatchObject({ type: '/problems/request-over', status: 409, state: 'answered' });
 });
 
-test('a finding from some weeks before it was asked for is taken at once', async () => {
+test('a finding from two weeks ago is taken at once, one with last month in its date is not', async () => {
   const of = await registered();
   const { link } = await ask(of);
-  expect((await fill(link, { ...signed(of), outcome: 'adverse', date: today(-28) })).status).toBe(200);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse', date: today(-28) })).status).toBe(422);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse', date: today(-14) })).status).toBe(200);
   expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
 });
 
