@@ -145,17 +145,22 @@ describe('one pair of eyes', () => {
       await decideAnew(file);
     });
 
-    test('locks no return on which the person stands on one side only', async () => {
+    test.each([
+      ['locks no approved return on which the person stands on one side only', true],
+      ['waits for a second signature that may be under way', false],
+    ])('%s', async (_, isApproved) => {
       const [file, selim] = [await proposed(), await account('selim.senior')];
-      await intake.act('sara.senior', file, 'second-approval', SECOND);
+      if (isApproved) await intake.act('sara.senior', file, 'second-approval', SECOND);
       await intake.acts.query('BEGIN');
       await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
-      const linking = intake.outside.query(`SET LOCAL lock_timeout = '5s';
+      const linking = intake.outside.query(`SET LOCAL lock_timeout = '${isApproved ? '5s' : '50ms'}';
         INSERT INTO account_person (user_id, person, recorded_by, recorded_at)
-        SELECT u, 'claim:staff-9', u, now() FROM unnest(ARRAY['${selim}', 'https://accounts.example|selim']) u`);
-      await Promise.allSettled([linking]);
+        SELECT u, 'claim:${file.returnId}', u, now() FROM unnest(ARRAY['${selim}', 'https://accounts.example|selim']) u`);
+      const [outcome] = await Promise.allSettled([linking]);
       await intake.acts.query('ROLLBACK');
-      await expect(linking).resolves.toBeDefined();
+      expect(outcome).toMatchObject(
+        isApproved ? { status: 'fulfilled' } : { reason: { message: expect.stringContaining('lock timeout') } },
+      );
     });
 
     test('suspends what the assessor only re-confirmed, until another does', async () => {

@@ -16,11 +16,12 @@ const BARRED_CONFIRMER = `
                    THEN public.eyes_of(p.return_id, c.confirmed_by, c.granted_at) && public.other_sides(p.return_id, NULL, NULL, NULL) END`;
 
 const CHANGES: readonly Change[] = [
-  // CASE, so that the other sides are read only of what these accounts signed.
+  // CASE, so that the other sides are read only of what these accounts signed. A second signature may be under way: its lock is waited for.
   [
     IS_THEIRS,
     `CASE WHEN ${IS_THEIRS}
-              THEN public.eyes_of(p.return_id, d.decided_by) && public.other_sides(p.return_id, d.revision, d.attempt, d.step) END`,
+              THEN p.state = 'ready-for-decision'
+                OR public.eyes_of(p.return_id, d.decided_by) && public.other_sides(p.return_id, d.revision, d.attempt, d.step) END`,
   ],
   [
     SIGNATURES,
