@@ -10,11 +10,18 @@ export interface AccountPresence {
   readonly seenOn: string;
 }
 
+interface KeptPresence extends AccountPresence {
+  /** Of the newest token that was seen, in seconds. */
+  readonly issuedAt: number;
+  readonly staysOn: boolean;
+}
+
 /** By name: there may be no row yet. */
-export async function lockPresence(tx: Tx, userId: string): Promise<(AccountPresence & { readonly issuedAt: number }) | undefined> {
+export async function lockPresence(tx: Tx, userId: string): Promise<KeptPresence | undefined> {
   await lockName(tx, `presence:${userId}`);
-  const [row] = await tx.query<(AccountPresence & { issuedAt: number })[]>(
-    `SELECT user_id AS "userId", organisation, roles, seen_on::text AS "seenOn", token_issued AS "issuedAt" FROM account_presence WHERE user_id = $1`,
+  const [row] = await tx.query<KeptPresence[]>(
+    `SELECT user_id AS "userId", organisation, roles, seen_on::text AS "seenOn", token_issued AS "issuedAt", ${staysOn('p')} AS "staysOn"
+     FROM account_presence p WHERE user_id = $1`,
     [userId],
   );
   return row;

@@ -54,7 +54,8 @@ export class Presence {
     await this.transactions.run(caller, async (tx) => {
       const kept = await lockPresence(tx, userId);
       if (kept !== undefined && kept.issuedAt > issuedAt) return;
-      if (kept === undefined || markOf(kept) !== mark) {
+      const isBack = kept?.staysOn === false && kept.seenOn !== presence.seenOn;
+      if (kept === undefined || markOf(kept) !== mark || isBack) {
         await this.sayIfSilenced(tx, caller, now);
         await keepPresence(tx, presence);
       }

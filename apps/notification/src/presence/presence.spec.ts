@@ -181,6 +181,16 @@ describe('with several replicas', () => {
     expect(await service.rows('SELECT version FROM subscription_version')).toEqual(version);
   });
 
+  test('whoever was removed and comes back is noted on any later day, not only in another week', async () => {
+    await replica().note(token('back', 'officer', 1));
+    for (const days of [1, 1]) {
+      await service.rows("UPDATE account_presence SET removed_at = $1 WHERE user_id = 'back'", [service.clock.now()]);
+      service.clock.advance({ days });
+      await replica().note(token('back', 'officer', 1));
+      expect(await service.rows("SELECT FROM account_presence WHERE user_id = 'back' AND seen_on > removed_at")).toHaveLength(1);
+    }
+  });
+
   test.each([9e9, Infinity])('a token that was made at %d does not outrank the next', async (issuedAt) => {
     const userId = String(issuedAt);
     await replica().note(token(userId, 'officer', issuedAt));
