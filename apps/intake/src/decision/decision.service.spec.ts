@@ -10,6 +10,7 @@ import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { RefusalNotShed1781300100000 } from '../migrations/1781300100000-refusal-not-shed.js';
 import { RefusalTakenBack1781400100000 } from '../migrations/1781400100000-refusal-taken-back.js';
+import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -649,14 +650,17 @@ describe('a no is not shed', () => {
     until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
 
   test('by having been taken back before the upgrade', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new RefusalTakenBack1781400100000()];
+    const [owner, migrations] = [
+      await intake.connectionOfOwner(),
+      [new RefusalTakenBack1781400100000(), new StandingInParts1781900400000()],
+    ];
     const given = async () => takenBack(await intake.given());
     const [alone, byTwo, suspended] = [await given(), await given(), await given()];
-    await migration.down(owner as never);
+    for (const each of migrations.toReversed()) await each.down(owner as never);
     await approve(intake.acts, alone, [SARA], { attempt: 2 });
     await approve(intake.acts, byTwo, [OMAR, SARA], { attempt: 2 });
     await leftToReconfirm(suspended, { attempt: 2 });
-    await migration.up(owner as never);
+    for (const each of migrations) await each.up(owner as never);
     expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
     await listedToDecide(suspended);
   });
@@ -666,14 +670,14 @@ describe('a no is not shed', () => {
     const given = async () => reopened(await intake.given());
     const [alone, byTwo, proposed, suspended] = [await given(), await given(), await given(), await given()];
     await propose(proposed);
-    const later = new RefusalTakenBack1781400100000();
-    for (const each of [later, migration]) await each.down(owner as never);
+    const migrations = [migration, new RefusalTakenBack1781400100000(), new StandingInParts1781900400000()];
+    for (const each of migrations.toReversed()) await each.down(owner as never);
     await leftToReconfirm(suspended, REVISED);
     const next = await registeredAgain(proposed, 2);
     expect((await read(next)).halts).toEqual([]);
     await approve(intake.acts, alone, [OMAR], REVISED);
     await approve(intake.acts, byTwo, [OMAR, SARA], REVISED);
-    for (const each of [migration, later]) await each.up(owner as never);
+    for (const each of migrations) await each.up(owner as never);
     await listedToDecide(suspended);
     expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
     expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });

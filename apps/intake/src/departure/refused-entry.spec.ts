@@ -9,6 +9,7 @@ import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-
 import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
 import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
+import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -398,7 +399,12 @@ test.each([
 async function beforeTheUpgrade<T>(work: () => Promise<T>): Promise<T> {
   const owner = (await intake.connectionOfOwner()) as never;
   // The later one changes the same lines.
-  const migrations = [new AdmittedAnew1770900000100(), new FailedLookStands1776300000000(), new StandingReadOnce1781200000000()];
+  const migrations = [
+    new AdmittedAnew1770900000100(),
+    new FailedLookStands1776300000000(),
+    new StandingReadOnce1781200000000(),
+    new StandingInParts1781900400000(),
+  ];
   for (const migration of migrations.toReversed()) await migration.down(owner);
   const done = await work();
   for (const migration of migrations) await migration.up(owner);

@@ -17,6 +17,7 @@ import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { AsSheLeft1781300500000 } from '../migrations/1781300500000-as-she-left.js';
 import { ChildAfterUntying1781500410000 } from '../migrations/1781500410000-child-after-untying.js';
+import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
@@ -394,6 +395,7 @@ test('who was taken off a journey is not on it again when the one who stayed on 
     new StandingReadOnce1781200000000(),
     new AsSheLeft1781300500000(),
     new ChildAfterUntying1781500410000(),
+    new StandingInParts1781900400000(),
   ];
   for (const each of [migration, ...later].toReversed()) await each.down(owner as never);
   const before = await takenOff();

@@ -298,6 +298,8 @@ import { BarredAfterSigning1781800100100 } from './1781800100100-barred-after-si
 import { AwaitedAfterDiversion1781800300000 } from './1781800300000-awaited-after-diversion.js';
 import { HandOverMeetsOrder1781900200000 } from './1781900200000-hand-over-meets-order.js';
 import { LinksJudgeConflicts1781900200100 } from './1781900200100-links-judge-conflicts.js';
+import { StandingInParts1781900400000 } from './1781900400000-standing-in-parts.js';
+import { DaysPlannedOnce1781900400100 } from './1781900400100-days-planned-once.js';
 
 /** Intake's schema, oldest first. */
 
@@ -599,6 +601,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AwaitedAfterDiversion1781800300000,
   HandOverMeetsOrder1781900200000,
   LinksJudgeConflicts1781900200100,
+  StandingInParts1781900400000,
+  DaysPlannedOnce1781900400100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

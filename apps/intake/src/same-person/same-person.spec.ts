@@ -36,6 +36,7 @@ import { EnteredAgainByName1781200200000 } from '../migrations/1781200200000-ent
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { NeitherHiddenNorAnswered1781700900000 } from '../migrations/1781700900000-neither-hidden-nor-answered.js';
+import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { SamePersonWorker } from './same-person.worker.js';
 import { SecondLookService } from './second-look.service.js';
 
@@ -877,6 +878,7 @@ describe('a family is not parted by registering one of it anew', () => {
       new NotShedWithTheOldFile1780600000001(),
       new FewRows1781000000900(),
       new StandingReadOnce1781200000000(),
+      new StandingInParts1781900400000(),
     ];
     for (const migration of migrations.toReversed()) await migration.down(owner as never);
     const alone = await register({ persons: (await tied()).persons });
@@ -1414,6 +1416,7 @@ test('an upgrade suspends what was approved over a refusal, or with a parent who
     new WhoCanBeTheParent1770700000901(),
     new StandingReadOnce1781200000000(),
     new NeitherHiddenNorAnswered1781700900000(),
+    new StandingInParts1781900400000(),
   ];
   for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const token = newToken();

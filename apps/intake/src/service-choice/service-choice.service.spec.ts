@@ -4,6 +4,7 @@ import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-fi
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DeclineNotRevived1780600000002 } from '../migrations/1780600000002-decline-not-revived.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
+import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 
 let intake: ActingIntake;
@@ -112,7 +113,7 @@ test('taking back her later yes does not bring back her no: that is recorded ane
 
 test('the upgrade suspends what was approved on such a no', async () => {
   const owner = await intake.connectionOfOwner();
-  const migrations = [new DeclineNotRevived1780600000002(), new StandingReadOnce1781200000000()];
+  const migrations = [new DeclineNotRevived1780600000002(), new StandingReadOnce1781200000000(), new StandingInParts1781900400000()];
   for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const file = await withYesRetracted();
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
