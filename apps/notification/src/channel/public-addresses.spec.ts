@@ -86,7 +86,7 @@ test('no connection is made to an inner address, by name or by number', async ()
     reached += 1;
     response.end();
   });
-  await new Promise<void>((resolve) => server.listen(0, resolve));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const dispatcher = publicAgent(resolver);
   for (const host of ['inner.example', '127.0.0.1', '[::1]', '[::ffff:127.0.0.1]']) {
