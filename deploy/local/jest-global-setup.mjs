@@ -13,6 +13,11 @@ const USUAL_SEED = 11;
 const IN_MEMORY = '/dev/shm';
 /** In bytes; the write-ahead log alone may take a gigabyte. */
 const ROOM_NEEDED = 4e9;
+/**
+ * PostgreSQL plans a prepared statement six times before it keeps a plan, and a connection of a test seldom lives longer: that was a
+ * third of its time. The full run, fault tests and benchmarks leave it the choice, as an installation does.
+ */
+const PLANS = process.env.TEST_FULL === '1' ? {} : { plan_cache_mode: 'force_generic_plan' };
 
 /** Of random cases: the same few in everybody's run, others in each full one, which can be repeated. */
 function chooseSeed() {
@@ -43,7 +48,13 @@ export default async function setUp() {
   const [database, broker] = await Promise.allSettled([
     process.env.TEST_DATABASE_URL
       ? undefined
-      : startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword(), durable: false, onProgress: console.log }),
+      : startPostgres({
+          dataDir: join(folder, 'postgres'),
+          password: newPassword(),
+          durable: false,
+          settings: PLANS,
+          onProgress: console.log,
+        }),
     process.env.TEST_AMQP_URL ? undefined : startBroker({ dataDir: join(folder, 'rabbitmq'), onProgress: console.log }),
   ]);
   started.database = database.value;

@@ -74,7 +74,6 @@ beforeAll(async () => {
       );
   }
   relative = await intake.given();
-  await intake.app.listen(0, '127.0.0.1');
   pool = new Pool(await intake.app.getUrl(), { connections: AT_ONCE });
 }, 120_000);
 afterAll(async () => {

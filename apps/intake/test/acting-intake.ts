@@ -7,7 +7,7 @@ import type { DemoUserName } from '@safeguard/identity';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { AttentionRaised } from '@safeguard/contracts';
 import { sqlStateOf } from '@safeguard/persistence';
-import { testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
+import { KEPT_ALIVE, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestUser, TestVhost } from '@safeguard/testing';
 import type pg from 'pg';
 import request from 'supertest';
@@ -77,6 +77,7 @@ export class ActingIntake {
       startNeighbour('notification', vhost.url),
     ]);
     await app.startAllMicroservices();
+    await app.listen(0, '127.0.0.1');
     // After a minute it would revise the files that were written by hand, under whichever test runs then.
     await app.get(AgeingWorker).onModuleDestroy();
     const connections = new Connections(database);
@@ -125,7 +126,11 @@ export class ActingIntake {
     { revision, key = randomUUID() }: Sent = {},
   ): Promise<Response> {
     const token = await this.issuer.token(user);
-    const sending = request(this.app.getHttpServer())[method](path).set('authorization', `Bearer ${token}`).set('idempotency-key', key);
+    const sending = request(this.app.getHttpServer())
+      [method](path)
+      .agent(KEPT_ALIVE)
+      .set('authorization', `Bearer ${token}`)
+      .set('idempotency-key', key);
     return revision === undefined ? sending.send(body) : sending.set('if-match', `"${String(revision)}"`).send(body);
   }
 
@@ -136,6 +141,7 @@ export class ActingIntake {
   async get(user: DemoUserName | TestUser, path: string): Promise<Response> {
     return request(this.app.getHttpServer())
       .get(path)
+      .agent(KEPT_ALIVE)
       .set('authorization', `Bearer ${await this.issuer.token(user)}`);
   }
 

@@ -3,7 +3,7 @@ import type { MessageClass, ServiceName } from '@safeguard/contracts';
 import { accountMark } from '@safeguard/contracts';
 import { Clock, createService, newId } from '@safeguard/platform';
 import type { ServiceOptions } from '@safeguard/platform';
-import { AdjustableClock, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
+import { AdjustableClock, KEPT_ALIVE, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { DatabaseService, TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
@@ -48,6 +48,7 @@ export abstract class ServiceHarness {
     const clock = new AdjustableClock(now);
     const app = await createService(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
     await app.startAllMicroservices();
+    await app.listen(0, '127.0.0.1');
     // The queues of its neighbours are declared by its publisher, in the background.
     await until(() => app.get(RabbitMqServer).consuming && app.get(Publisher).ready);
     const db = new pg.Pool({ connectionString: database.superUrl, max: 2 });
@@ -119,7 +120,7 @@ export abstract class ServiceHarness {
     headers: Record<string, string> = {},
   ): Promise<request.Response> {
     const token = await this.ground.issuer.token(user);
-    const call = request(this.app.getHttpServer())[method](path).set('authorization', `Bearer ${token}`);
+    const call = request(this.app.getHttpServer())[method](path).agent(KEPT_ALIVE).set('authorization', `Bearer ${token}`);
     if (method !== 'get') void call.set('idempotency-key', newId());
     return call.set(headers).send(body);
   }

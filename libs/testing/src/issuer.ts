@@ -84,9 +84,17 @@ export async function testIssuer(algorithm: 'ES256' | 'RS256' = 'ES256'): Promis
         return sign(claims, privateKey, algorithm, kid);
     }
   };
+  // Signing and checking a token take longer than many a request; within one second it would say the same.
+  const signed = new Map<string, Promise<string>>();
+  const token = (user: DemoUserName | TestUser): Promise<string> => {
+    const says = JSON.stringify(claimsOf(user, {}));
+    const kept = signed.get(says) ?? forgedToken(user, {});
+    signed.set(says, kept);
+    return kept;
+  };
   return {
     issuers: oidcIssuers(JSON.stringify([{ issuer, audience: AUDIENCE, jwksUri: `${issuer}/jwks` }])),
-    token: (user) => forgedToken(user, {}),
+    token,
     forgedToken,
     goAway: () => stop(server),
     close: () => stop(server),

@@ -5,7 +5,7 @@ const PAGES = `SELECT sum(pg_stat_get_xact_blocks_fetched(oid))::int AS pages FR
 /** Pages of tables and indexes that `work` reads by `client`, which plans as services do; functions included. What it writes is undone. */
 export async function pagesReadBy(client: pg.ClientBase, work: () => Promise<unknown>): Promise<number> {
   const soFar = async (): Promise<number> => (await client.query<{ pages: number }>(PAGES)).rows[0]?.pages ?? NaN;
-  await client.query('BEGIN; SET LOCAL enable_seqscan = off; SET LOCAL jit = off');
+  await client.query('BEGIN; SET LOCAL enable_seqscan = off; SET LOCAL jit = off; SET LOCAL plan_cache_mode = auto');
   try {
     const before = await soFar();
     await work();

@@ -57,6 +57,10 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(async () => {
   await becomes(intake.acts, OLGA);
+  // Else the travellers of all earlier tests are derived anew whenever the clock moves.
+  await intake.outside.query(`SET LOCAL session_replication_role = replica;
+    UPDATE planned_return SET next_change_at = NULL WHERE return_id = ANY (ARRAY(
+      SELECT return_id FROM planned_return WHERE next_change_at IS NOT NULL FOR UPDATE SKIP LOCKED))`);
   for (const { neighbour } of [intake.countryRisk, intake.partner]) {
     neighbour.answer = { stands: true, reasons: [] };
     neighbour.meanwhile = () => Promise.resolve();
@@ -94,6 +98,20 @@ interface Steps {
   readonly second?: boolean;
 }
 
+/** The last as an act, which derives the case anew; the others as its rows, since they were a quarter of all requests of this file. */
+async function givenLooks(file: CaseFile, kinds: readonly string[]): Promise<void> {
+  await intake.acts.query(
+    `WITH looked AS (
+       INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, payload)
+       SELECT gen_random_uuid(), $1, 'recheck', 'officer', current_setting('app.user_id'), current_setting('app.organisation'), 'account', $3, $3,
+              jsonb_build_object('kind', kind, 'outcome', 'holds') FROM unnest($2::text[]) kind RETURNING act_id, payload)
+     INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id)
+     SELECT gen_random_uuid(), $1, payload ->> 'kind', 'holds', $3, act_id FROM looked`,
+    [file.returnId, kinds.slice(0, -1), intake.clock.now()],
+  );
+  for (const kind of kinds.slice(-1)) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+}
+
 /** From approval to the morning of travel; the clock ends at the hour of departure. */
 async function givenTravellers(count: number, given: Given = {}, steps: Steps = {}): Promise<CaseFile[]> {
   await intake.clock.moveTo(new Date());
@@ -110,8 +128,7 @@ async function givenTravellers(count: number, given: Given = {}, steps: Steps = 
   for (const file of files) if (steps.notified !== null) await intake.act('olga.officer', file, 'notified', steps.notified ?? NOTIFIED);
   await intake.clock.moveTo(new Date(`${shifted(travelDay, -1)}T18:00:00Z`));
   if (steps.aboard !== 0) await journey(...files.slice(0, steps.aboard));
-  for (const file of files)
-    for (const kind of steps.rechecks ?? KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+  for (const file of files) await givenLooks(file, steps.rechecks ?? KINDS);
   await intake.clock.moveTo(new Date(`${travelDay}T10:00:00Z`));
   return files;
 }

@@ -38,7 +38,6 @@ const folder = mkdtempSync(join(tmpdir(), 'files-'));
 beforeAll(async () => {
   clamd = await testClamd();
   intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder, INTAKE_CLAMD: clamd.address });
-  await intake.app.listen(0, '127.0.0.1');
   ({ port } = intake.app.getHttpServer().address() as AddressInfo);
 }, 60_000);
 afterAll(async () => {

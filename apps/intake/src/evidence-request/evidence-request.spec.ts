@@ -44,12 +44,12 @@ interface Registered {
   readonly caseRef: string;
   readonly personRef: string;
 }
-let born = 2000;
-/** Who has said no on no other file. */
-const somebodyNew = () => registered(`${String((born += 1))}-02-03`);
-async function registered(birthDate = '2000-02-03'): Promise<Registered> {
+let named = 0;
+/** Sounds like no other: the files of one person are all judged with each other, and a no on one counts on all. */
+const newName = (): string => String((named += 1) + 1_000).replace(/\d/g, (digit) => `${'bdfglmnrst'.charAt(Number(digit))}az`);
+async function registered(given = newName()): Promise<Registered> {
   const facts = baselineFacts({ destinationCountry: 'AL', destinationRegion: 'AL-11' });
-  const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate } }];
+  const persons = [{ role: 'principal', identity: { names: [{ given, family: 'Example' }], birthDate: '2000-02-03' } }];
   const evidence = baselineEvidence(today()).filter(({ kind }) => kind !== 'EV-17');
   const { body } = await intake.post('olga.officer', '/api/returns', { facts, persons, evidence, travelWindow: baselineWindow(today()) });
   return { caseRef: body.caseRef, personRef: body.persons[0].personRef };
@@ -108,7 +108,7 @@ test.each([
   ['partner', 'CN-02', 'shareWithPartner'],
   ['child-protection-authority', 'CN-03', 'shareWithOriginAuthorities'],
 ] as const)('a %s in the country of origin is asked about somebody only while %s stands', async (issuerRole, code, fact) => {
-  const of = await somebodyNew();
+  const of = await registered();
   const asked = { kinds: ['EV-04'], issuerRole };
   const says = (given: boolean) =>
     intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { personRef: of.personRef, code, given, ...SIGNED });
@@ -141,7 +141,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
     intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, patch, { revision: (await onFile(of)).revision });
 
   test('once she counts as a child, until her guardian agrees', async () => {
-    const of = await registered('1980-02-03');
+    const of = await registered();
     await agrees(of, 'person');
     const { link } = await ask(of, asked);
     const standing = async () => {
@@ -170,7 +170,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
 });
 
 test('a yes to CN-03 that is typed up after a change of country is none for the new one', async () => {
-  const { caseRef, personRef } = await somebodyNew();
+  const { caseRef, personRef } = await registered();
   const path = `/api/returns/${caseRef}`;
   const onFile = async () => (await intake.get('olga.officer', path)).body;
   const after = async (word: object) => {
@@ -191,7 +191,7 @@ test('a yes to CN-03 that is typed up after a change of country is none for the 
 });
 
 test('CN-03 is given for one State: that of another destination is asked only after a new yes', async () => {
-  const of = await somebodyNew();
+  const of = await registered();
   const path = `/api/returns/${of.caseRef}`;
   const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
   const agrees = () => intake.post('olga.officer', `${path}/consents`, { personRef: of.personRef, code: 'CN-03', given: true, ...SIGNED });
@@ -214,7 +214,7 @@ test('CN-03 is given for one State: that of another destination is asked only af
 });
 
 test('no authority in the country of origin is asked while SG-20 stands, whatever the person has agreed to', async () => {
-  const of = await somebodyNew();
+  const of = await registered();
   const path = `/api/returns/${of.caseRef}`;
   const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
   for (const code of ['CN-02', 'CN-03'])
@@ -286,7 +286,7 @@ test('so does a promise that ends because its partner is suspended or in a confl
 });
 
 test('after a hand-over a link names the authority that asked, and takes only what speaks against the return', async () => {
-  const of = await somebodyNew();
+  const of = await registered();
   const { requestId, link } = await ask(of);
   const sql = `SELECT json_array_length(asked_about(return_id) -> 'requests') AS awaited FROM planned_return WHERE case_ref = $1`;
   expect((await intake.outside.query(sql, [of.caseRef])).rows).toEqual([{ awaited: 1 }]);
@@ -307,7 +307,7 @@ test('after a hand-over a link names the authority that asked, and takes only wh
 });
 
 test('a lawyer who is shown out loses the link to that case, and the officer sees why', async () => {
-  const [of, other] = [await somebodyNew(), await somebodyNew()];
+  const [of, other] = [await registered(), await registered()];
   const ofLawyer = { kinds: ['EV-11'], issuerRole: 'lawyer' };
   const [lawyer, physician, elsewhere] = [await ask(of, ofLawyer), await ask(of), await ask(other, ofLawyer)];
   const access = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
@@ -512,7 +512,7 @@ test('nor while the return leads nowhere: the paper would count for whatever pla
 });
 
 test('a link brings no paper for an escort that is gone, or for a way that its issuer did not know', async () => {
-  const of = await registered('1983-04-05');
+  const of = await registered();
   const says = async (facts: object) => {
     const { revision } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
     expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision })).status).toBe(200);
@@ -541,7 +541,7 @@ test('a link from before way and escort were sealed is held to its destination a
 });
 
 test('a physician’s no is not got rid of by another birth date', async () => {
-  const of = await registered();
+  const of = await registered('Zoë');
   expect((await fill((await ask(of)).link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
   const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate: '2000-03-02' } }];
   const revise = (body: object, revision: number) => intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, body, { revision });
@@ -688,7 +688,7 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
 test.each([new Problem('scanner-unavailable', 503, 'It is down.'), new Error('no space left')])(
   'a file that cannot be taken now (%p) keeps no finding away: the form stays filled in, to be sent without it',
   async (failure) => {
-    const of = await registered('1985-06-07');
+    const of = await registered();
     const { link } = await ask(of);
     const unfit = { ...signed(of), outcome: 'adverse' };
     mock.method(intake.app.get(ReceivedFiles), 'receive', () => Promise.reject(failure), { times: 1 });
