@@ -13,7 +13,7 @@ import type { Registration } from '../planned-return/registration.service.js';
 import { differingFrom } from './import-preview.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
-import { mayBeAnybody, withPassedOver } from './passed-over.js';
+import { MAY_BE_ANOTHER, mayBeAnybody } from './passed-over.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
@@ -123,7 +123,7 @@ export class ImportApplicationService {
       }
       const known = await knownKeys(tx, caller.organisation, rows);
       const fresh = rows.filter((row) => !known.has(keyText(row)));
-      await this.passOver(tx, job, rows, known);
+      await this.passOver(tx, jobId, rows, known);
       const registrations: Registration[] = [];
       const ids = new Map<number, string>();
       for (const { row, input, hints } of await this.waiting.open(jobId, fresh)) {
@@ -142,30 +142,18 @@ export class ImportApplicationService {
     });
   }
 
-  /** Of rows whose number came onto the file since the preview: what says something else is refused, and none is passed over in silence. */
-  private async passOver(
-    tx: Tx,
-    { jobId, options }: Job,
-    rows: readonly WaitingRow[],
-    known: Awaited<ReturnType<typeof knownKeys>>,
-  ): Promise<void> {
+  /** Of rows whose number came onto the file since the preview: what says something else, or may be about somebody else, is refused. */
+  private async passOver(tx: Tx, jobId: string, rows: readonly WaitingRow[], known: Awaited<ReturnType<typeof knownKeys>>): Promise<void> {
     const onFile = rows.filter((row) => known.has(keyText(row)));
     if (onFile.length === 0) return;
     const digests = new Map(onFile.map((row) => [row.row, known.get(keyText(row))]));
     const opened = await this.waiting.open(jobId, onFile);
-    const changed = opened.filter(({ row, input }) => input.externalReferences[0]?.rowDigest !== digests.get(row));
-    const doubtful = opened.filter(({ input }) => mayBeAnybody(input)).map(({ row }) => row);
-    await recordRefusals(
-      tx,
-      jobId,
-      changed.map(({ row }) => ({ ...differingFrom(digests.get(row)), row, ordinal: 0 })),
-    );
-    await this.jobs.changeIn(tx, jobId, {
-      refused: changed.length,
-      accepted: -changed.length,
-      known: opened.length - changed.length,
-      options: { ...options, warnings: withPassedOver(options.warnings ?? [], doubtful) },
+    const refused = opened.flatMap(({ row, input }) => {
+      if (input.externalReferences[0]?.rowDigest !== digests.get(row)) return [{ ...differingFrom(digests.get(row)), row, ordinal: 0 }];
+      return mayBeAnybody(input) ? [{ ...MAY_BE_ANOTHER, row, ordinal: 0 }] : [];
     });
+    await recordRefusals(tx, jobId, refused);
+    await this.jobs.changeIn(tx, jobId, { refused: refused.length, accepted: -refused.length, known: opened.length - refused.length });
   }
 
   private async refuse(tx: Tx, jobId: string, { row }: WaitingRow, error: unknown): Promise<void> {

@@ -196,7 +196,8 @@ test('who may be somebody else than the row on file is not passed over in silenc
   expect(await previewed('4')).toMatchObject(told);
   expect(await previewed('4', '2001')).toMatchObject({ rows: { known: 1 }, warnings: [unread] });
   await apply(beside.jobId);
-  expect(await ended(beside.jobId)).toMatchObject(told);
+  expect((await ended(beside.jobId)).rows).toMatchObject({ accepted: 1, known: 1, refused: 1, applied: 0 });
+  expect(await refusals(beside.jobId)).toEqual([[3, 'fileNumber', 'may-be-another']]);
 });
 
 test('a known number that says something else now is refused by its row, not passed as on file', async () => {

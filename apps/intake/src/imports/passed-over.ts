@@ -27,6 +27,5 @@ export const mayBeAnybody = (input: ReturnInput): boolean => !hasNumber(input) &
  * export, by which a whole register would be registered again: only the sender knows, and is asked once.
  */
 export function withPassedOver(warnings: readonly string[], [first]: readonly number[]): string[] {
-  const isTold = warnings.some((warning) => warning.startsWith(PASSED_OVER));
-  return first === undefined || isTold ? [...warnings] : [...warnings, `${PASSED_OVER}${String(first)}`];
+  return first === undefined ? [...warnings] : [...warnings, `${PASSED_OVER}${String(first)}`];
 }
