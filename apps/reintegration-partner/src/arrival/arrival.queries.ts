@@ -48,7 +48,7 @@ export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<Arr
   ]);
 }
 
-/** Somebody is on the way, and awaited anew. A no to visits stays, unless she had not left: it may be somebody else who does now. */
+/** Somebody is on the way, and awaited anew. A no to visits stays, unless another departure follows one that was called off: it may be another person's. */
 export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
@@ -62,7 +62,8 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
      ON CONFLICT (case_ref) DO UPDATE SET authority = excluded.authority, country = excluded.country, partner_id = excluded.partner_id,
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
        scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = excluded.more_follow_ups,
-       monitoring_declined = excluded.monitoring_declined OR a.monitoring_declined AND a.state <> 'called-off',
+       monitoring_declined = excluded.monitoring_declined
+         OR a.monitoring_declined AND (a.state <> 'called-off' OR a.departed_at = excluded.departed_at),
        state = 'expected', due_at = excluded.due_at, warned = 0,
        condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL, reported_at = NULL`,
     [JSON.stringify(rows)],

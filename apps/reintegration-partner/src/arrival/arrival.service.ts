@@ -147,6 +147,8 @@ export class ArrivalService {
   }
 
   async callOff(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    // For their locks: an alarm that is being raised has to be seen, and to be older than its end.
+    await arrivalsBefore(tx, caseRefs);
     const at = this.clock.now();
     const warned = await callOffArrivals(tx, caseRefs);
     await this.followUps.stop(tx, caseRefs);
@@ -159,8 +161,9 @@ export class ArrivalService {
   /** T-10: nobody has spoken. High after the first, critical after the second time and then weekly; returns how many were due. */
   async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
+      const due = await portions.take(DUE_BATCH, (portion) => takeDueArrivals(tx, this.clock.now(), portion));
+      // Under their locks: an alarm that is dated before the end of the last one is dropped.
       const at = this.clock.now();
-      const due = await portions.take(DUE_BATCH, (portion) => takeDueArrivals(tx, at, portion));
       const messages: object[] = [];
       for (const arrival of due) {
         const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);

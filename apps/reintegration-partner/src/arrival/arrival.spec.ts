@@ -20,14 +20,16 @@ import {
   SupportLapsed,
   SupportStandingQuestion,
 } from '@safeguard/contracts';
-import { newId } from '@safeguard/platform';
+import { newId, Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
+import { NoToVisitsStands1781900300000 } from '../migrations/1781900300000-no-to-visits-stands.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import { IntakeFactsService } from '../support-request/intake-facts.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
+import { ArrivalService } from './arrival.service.js';
 import { RestoreService } from './restore.service.js';
 
 let service: PartnerHarness;
@@ -2055,6 +2057,8 @@ describe('at the same moment', () => {
     if (declined) await alarm(caseRef, 'AL-44');
   });
 
+  const declinedVisits = () => service.rows('SELECT monitoring_declined AS declined FROM arrival');
+
   /** Each word is a revision with what it says of visits, or a departure with the revision that it names. */
   async function hear(caseRef: string, story: string, recordedAt = DEPARTED): Promise<void> {
     for (const word of story.split(' ')) {
@@ -2078,8 +2082,37 @@ describe('at the same moment', () => {
   ])('a no to visits stands until a yes, unless it left the facts before she left: %s', async (story, declined) => {
     const caseRef = newId();
     await hear(caseRef, `accepted-1 ${story}`);
-    expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
+    expect(await declinedVisits()).toEqual([{ declined }]);
     if (declined) await alarm(caseRef, 'AL-44');
+  });
+
+  test.each([
+    ['left-1 unknown-3 left-3 declined-2', true],
+    ['left-1 declined-2 unknown-4 left-4 accepted-3', false],
+  ])('her word on visits from abroad counts also after that of a diversion: %s', async (story, declined) => {
+    await hear(newId(), `accepted-1 ${story}`, LANDS);
+    expect(await declinedVisits()).toEqual([{ declined }]);
+  });
+
+  test.each([
+    ['the same departure', DEPARTED, true],
+    ['another', '2027-03-23T00:01:00.000Z', false],
+  ])('her word on visits that left the facts, when %s follows one that was called off', async (_, departedAt, declined) => {
+    const caseRef = newId();
+    await hear(caseRef, 'accepted-1 left-1 declined-2 unknown-3');
+    await service.rows(`UPDATE arrival SET state = 'called-off', due_at = NULL, departed_at = $1`, [departedAt]);
+    await hear(caseRef, 'left-3');
+    expect(await declinedVisits()).toEqual([{ declined }]);
+  });
+
+  test.each(['left-1 declined-2 unknown-3', 'declined-3 unknown-4'])('her word on visits outlasts the upgrade: %s', async (story) => {
+    const [caseRef, migration] = [newId(), new NoToVisitsStands1781900300000()];
+    await hear(caseRef, `accepted-1 ${story}`);
+    await service.settled();
+    await migration.down(service.db as never);
+    await migration.up(service.db as never);
+    await hear(caseRef, 'left-3');
+    expect(await declinedVisits()).toEqual([{ declined: true }]);
   });
 
   test.each(['accepted-2', 'unknown-3 accepted-2', 'left-1'])('only a later yes ends her no to the partner: not %s', async (late) => {
@@ -2106,12 +2139,25 @@ describe('at the same moment', () => {
     expect((await alarm(known.caseRef, 'AL-10')).at).toBe(service.clock.now().toISOString());
   });
 
-  test('that she was met ends the alarm which was raised while the report waited', async () => {
+  test('an alarm is dated after whatever its timer waited for', async () => {
+    const caseRef = await onTheWay();
+    service.clock.advance({ days: 1 });
+    await service.race(
+      (tx) => tx.query('LOCK arrival IN EXCLUSIVE MODE'),
+      () => service.app.get(ArrivalService).raiseDue(new Portions()),
+    );
+    expect((await alarm(caseRef, 'AL-17')).at).toBe(service.clock.now().toISOString());
+  });
+
+  test.each([
+    ['she was met', (caseRef: string) => arrive(caseRef, { condition: 'safe', at: LANDS })],
+    ['she did not leave', (caseRef: string) => service.asSystem((tx) => service.app.get(ArrivalService).callOff(tx, [caseRef]))],
+  ])('that %s ends the alarm which was raised while the report waited', async (_, tell) => {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);
     await service.race(
       (tx) => tx.query(`UPDATE arrival SET state = 'missed', warned = 1`),
-      () => arrive(caseRef, { condition: 'safe', at: LANDS }),
+      () => tell(caseRef),
     );
     const { at } = await service.expectLeft(
       AttentionCleared,

@@ -12,10 +12,9 @@ UPDATE arrival a SET stopped_at = (SELECT max(f.reported_at) FROM follow_up f WH
   WHERE a.monitoring_declined;
 ALTER TABLE support_case ADD choice_declined boolean NOT NULL DEFAULT false, ADD choice_at timestamptz;
 COMMENT ON COLUMN support_case.choice_at IS 'When intake recorded choice_revision. null: there is none, or it is not known';
-UPDATE support_case c SET choice_declined = r.monitoring_declined,
-    choice_at = CASE WHEN r.revision = c.revision THEN coalesce(c.revised_at, r.created_at) ELSE r.created_at END
-  FROM support_request r WHERE r.case_ref = c.case_ref AND r.revision = coalesce(c.choice_revision, c.revision)
-    AND (r.monitoring_declined OR c.case_ref IN (SELECT a.case_ref FROM arrival a WHERE a.monitoring_declined));`);
+-- No yes is dated: earlier versions did not tell it from no answer.
+UPDATE support_case c SET choice_declined = true
+  FROM support_request r WHERE r.case_ref = c.case_ref AND r.revision = coalesce(c.choice_revision, c.revision) AND r.monitoring_declined;`);
   }
 
   async down(db: QueryRunner): Promise<void> {

@@ -94,7 +94,9 @@ export async function noteChoices(
     `UPDATE support_case c SET choice_revision = r.revision, choice_declined = r.declined, choice_at = r.at
      FROM unnest($1::uuid[], $2::integer[], $3::boolean[], $4::timestamptz[]) AS r (case_ref, revision, declined, at)
      WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
-     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AND r.revision >= c.event_revision AS "isAbroad"`,
+     -- By the hour too: a diversion names a later revision than the departure did.
+     RETURNING c.case_ref AS "caseRef", c.phase = 'departed'
+       AND (r.revision >= c.event_revision OR r.at > (SELECT a.departed_at FROM arrival a WHERE a.case_ref = c.case_ref)) IS TRUE AS "isAbroad"`,
     (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => said.map((each) => each[field])),
   );
   return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
