@@ -19,7 +19,10 @@ export default class LongestFirst {
     const system = ofSystem.filter((test) => !browsers.includes(test)).sort((a, b) => isKilling(b) - isKilling(a) || bySize(a, b));
     const order = [];
     while (browsers.length > 0 || system.length > 0) order.push(...browsers.splice(0, 1), ...system.splice(0, APART));
-    return [...order, ...others.sort(bySize)];
+    // These mostly wait. Beside each other they leave a core idle, while two tests of the whole system fill both.
+    const waiting = others.filter((test) => isIn('apps', 'notification')(test) || isIn('libs', 'messaging')(test)).sort(bySize);
+    const mixed = order.flatMap((test, index) => [test, ...waiting.slice(index, index + 1)]);
+    return [...new Set([...mixed, ...others.sort(bySize)])];
   }
   cacheResults() {}
 }
