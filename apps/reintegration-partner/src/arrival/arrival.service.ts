@@ -147,6 +147,7 @@ export class ArrivalService {
   }
 
   async callOff(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
     // For their locks: an alarm that is being raised has to be seen, and to be older than its end.
     await arrivalsBefore(tx, caseRefs);
     const at = this.clock.now();
