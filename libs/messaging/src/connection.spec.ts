@@ -200,6 +200,22 @@ test('a connection is closed although the broker falls silent while it is set up
   expect(closed).toBe(true);
 });
 
+test('a broker that goes with its last answer to the set-up is connected to again', async () => {
+  const line = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(line.url, 'goes at once');
+  let times = 0;
+  const open = async (model: ChannelModel): Promise<void> => {
+    if ((times += 1) > 1) return;
+    line.cut();
+    await new Promise((closed) => model.once('close', closed));
+  };
+  connection.keep({ open, close: () => Promise.resolve() });
+  await connection.start();
+  await connection.close();
+  await line.close();
+  expect(times).toBe(2);
+});
+
 test('a consumer that is cancelled in the moment of subscribing subscribes again', async () => {
   const cancelledAtFirst = async (time: number, _: Proxy, channel: Channel): Promise<void> => {
     await channel.assertQueue('short-lived');

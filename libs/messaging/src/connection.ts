@@ -112,11 +112,15 @@ export class BrokerConnection {
     });
     this.isBlocked = false;
     this.model = model;
+    const line = { isGone: false };
+    model.once('close', () => (line.isGone = true));
     try {
       for (const channel of this.channels) {
         if (this.closing) return;
         await channel.open(model);
       }
+      // The last answer and the broker's close can come in one read. amqplib listens only from here on, and would never connect again.
+      if (line.isGone) throw new Error('The connection closed while it was set up');
     } catch (error) {
       this.model = undefined;
       if (error instanceof Error && (error as { code?: unknown }).code === 406) this.refuse?.(error);
