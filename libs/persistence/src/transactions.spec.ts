@@ -7,6 +7,7 @@ import { SYSTEM } from './access-context.js';
 import { AUDIT_TABLE_SQL, recordAudit } from './audit-entry.js';
 import { revertAllMigrations, runMigrations } from './migrations.js';
 import { afterCommit, asSystem, changeOne, sqlStateOf, Transactions } from './transactions.js';
+import type { Tx } from './transactions.js';
 
 class Counters1700000000000 implements MigrationInterface {
   async up(db: QueryRunner): Promise<void> {
@@ -53,6 +54,17 @@ describe('Transactions', () => {
       ),
     );
     expect(outside.flat().every((row) => !row.organisation)).toBe(true);
+  });
+
+  test('what goes on beside a part that failed writes nothing', async () => {
+    let beside = Promise.resolve();
+    const writeTwo = async (tx: Tx): Promise<void> => {
+      for (const name of ['before', 'after']) await tx.query('INSERT INTO counter VALUES ($1, 1)', [name]);
+    };
+    const failing = transactions.run(SYSTEM, (tx) => Promise.all([Promise.reject(new Error('keys away')), (beside = writeTwo(tx))]));
+    await expect(failing).rejects.toThrow('keys away');
+    await beside.catch(() => undefined);
+    expect([await valueOf('before'), await valueOf('after')]).toEqual([undefined, undefined]);
   });
 
   test('what the service does in somebody’s transaction is its own, and the caller’s context is back afterwards, also after a refusal', async () => {

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { QueryRunnerAlreadyReleasedError, QueryRunnerProviderAlreadyReleasedError } from 'typeorm';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import type { PoolClient } from 'pg';
@@ -105,6 +106,7 @@ export class Transactions {
         // A transaction that failed inside, its error swallowed by `work`, answers COMMIT with ROLLBACK.
         if ([ended].flat().at(-1)?.command !== 'COMMIT') throw new Error('The transaction had failed and was rolled back');
       } catch (error) {
+        await admitNoMore(runner);
         await client.query('ROLLBACK').catch((cause: unknown) => {
           broken = cause instanceof Error ? cause : new Error('rollback failed');
         });
@@ -119,6 +121,12 @@ export class Transactions {
     for (const job of jobs) job();
     return result;
   }
+}
+
+/** Of work side by side one part goes on when the other fails: its next statement would follow the rollback, and commit by itself. */
+async function admitNoMore(runner: QueryRunner): Promise<void> {
+  runner.query = () => Promise.reject(new Error('The transaction was rolled back'));
+  await setImmediate(); // what TypeORM has taken already reaches the connection first
 }
 
 /** All that TypeORM says of a connection that ended between two statements; that it is lost, the rollback says. */

@@ -23,6 +23,8 @@ export class RelatedCasesService {
     for (const { returnId, facts } of unsent) {
       const related = found.get(returnId) ?? [];
       if (related.length > 0) facts.related = related;
+      // A batch that was rolled back may have named others of itself.
+      else if (facts.related !== undefined) delete facts.related;
     }
   }
 
