@@ -68,9 +68,14 @@ export function lettersAfter(
   );
 }
 
-export function unsettledAmong(tx: Tx, deadLetterIds: readonly string[]): Promise<Pick<UntoldLetter, 'deadLetterId' | 'type' | 'body'>[]> {
+/** Those that nobody has dealt with, or that were sent again and are not handled yet: of these the contents are gone. */
+export function openAmong(
+  tx: Tx,
+  deadLetterIds: readonly string[],
+): Promise<(Pick<UntoldLetter, 'deadLetterId' | 'type' | 'body'> & { readonly isReplayed: boolean })[]> {
   return tx.query(
-    'SELECT dead_letter_id AS "deadLetterId", type, body FROM dead_letter WHERE dead_letter_id = ANY ($1::uuid[]) AND settled_at IS NULL',
+    `SELECT dead_letter_id AS "deadLetterId", type, body, settled_at IS NOT NULL AS "isReplayed" FROM dead_letter
+      WHERE dead_letter_id = ANY ($1::uuid[]) AND (settled_at IS NULL OR settled_as = 'replayed' AND alert_key IS NOT NULL)`,
     [deadLetterIds],
   );
 }

@@ -12,8 +12,8 @@ import {
   lettersAfter,
   lockAlerts,
   markTold,
+  openAmong,
   standingAlerts,
-  unsettledAmong,
   untoldLetters,
 } from './dead-letter-alerts.queries.js';
 import type { UntoldLetter } from './dead-letter-alerts.queries.js';
@@ -96,8 +96,8 @@ export class DeadLetterAlerts {
   private async remove(tx: Tx, deadLetterIds: readonly string[]): Promise<ReadonlySet<string>> {
     const gone = new Set(deadLetterIds);
     if (gone.size === 0) return gone;
-    for (const { deadLetterId, type, body } of await unsettledAmong(tx, deadLetterIds))
-      if (this.messaging.outlastsErasure(type, fieldsOf(body))) gone.delete(deadLetterId);
+    for (const { deadLetterId, type, body, isReplayed } of await openAmong(tx, deadLetterIds))
+      if (isReplayed || this.messaging.outlastsErasure(type, fieldsOf(body))) gone.delete(deadLetterId);
     await this.end(tx, [...gone]);
     await deleteLetters(tx, [...gone]);
     return gone;

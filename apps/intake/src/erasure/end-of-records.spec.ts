@@ -117,6 +117,9 @@ test('what may protect her family stays, and is told of, until somebody has deal
   expect((await intake.outside.query(`SELECT FROM dead_letter WHERE ${standing}`)).rowCount).toBe(2);
   await intake.outside.query(`UPDATE dead_letter SET settled_at = now(), settled_as = 'replayed', body = NULL WHERE ${standing}`);
   await intake.app.get(DeadLetterAlerts).raise();
+  expect(await lettersOf(file)).toBe(2);
+  await intake.outside.query(`UPDATE dead_letter SET alert_key = NULL WHERE ${standing}`); // handled
+  await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(0);
 });
 
