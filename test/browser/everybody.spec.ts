@@ -1134,6 +1134,7 @@ describe('everybody around an officer, in the console', () => {
     await writesDocument(found, 'Independent counselling', dayFrom(mesh, 0));
     await found.getByLabel('Signs of pressure').selectOption('yes');
     await found.getByRole('checkbox', { name: /^I say so too: .*[Tt]hreat/ }).check();
+    await found.getByText('If it has happened again or got worse, stop the return').waitFor();
     // That nobody knows is theirs to say too.
     const oath = 'Bound by an oath or ritual';
     await found.getByLabel('Something else that you know').selectOption({ label: oath });

@@ -91,9 +91,10 @@ function FactsOfTheirs({
   const inVain = [...found.asked, ...planned.asked.map(({ fact }) => fact)];
   const nobodyKnows = (fact: FactName) =>
     isOpen(fact, planned) && <NobodyKnows planned={planned} fact={fact} isUnknown={isUnknown} sayUnknown={sayUnknown} />;
+  const isWarning = (fact: FactName): boolean => WARNINGS.get(fact)?.includes(facts[fact] as string) === true;
   // What an officer wrote down, an officer may take back: said by somebody outside, it stands until a newer document.
   const saysSoToo = (fact: FactName) =>
-    WARNINGS.get(fact)?.includes(facts[fact] as string) === true && (
+    isWarning(fact) && (
       <Checkbox
         size="sm"
         label={t('findings.so-too')}
@@ -116,6 +117,7 @@ function FactsOfTheirs({
       }}
     >
       <Stack>
+        {theirs.some(isWarning) && <Text fw={600}>{t('findings.again')}</Text>}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <Said
             // What was asked in vain stays in sight: somebody may find it out.
