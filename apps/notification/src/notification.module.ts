@@ -30,6 +30,7 @@ import { DigestService } from './delivery/digest.service.js';
 import { EventConsumer } from './delivery/event.consumer.js';
 import { EventDeliveryService } from './delivery/event-delivery.service.js';
 import { Leases } from './delivery/leases.service.js';
+import { MisdatedWaits } from './delivery/misdated-waits.service.js';
 import { Receivers } from './delivery/receivers.service.js';
 import { Sender } from './delivery/sender.service.js';
 import { Wake } from './delivery/wake.service.js';
@@ -123,6 +124,7 @@ export class NotificationModule {
         SmsClient,
         WebhookClient,
         Leases,
+        MisdatedWaits,
         Receivers,
         Sender,
         Wake,

@@ -4,6 +4,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
+import { RetentionClock } from '../erasure/retention-clock.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
@@ -20,6 +21,7 @@ export class DueService {
     private readonly states: CaseStateService,
     private readonly vault: IdentityVault,
     private readonly clock: Clock,
+    private readonly retentionClock: RetentionClock,
   ) {}
 
   /** Derives again a batch of the returns whose time has come; after a stop this is how the service catches up. Returns how many. */
@@ -43,7 +45,8 @@ export class DueService {
   }
 
   async eraseDrafts(): Promise<number> {
-    const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, addDaysTo(this.clock.now(), -DRAFT_IDLE_DAYS), BATCH));
+    const idleSince = addDaysTo(await this.retentionClock.now(), -DRAFT_IDLE_DAYS);
+    const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, idleSince, BATCH));
     await this.vault.forget(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
     return erased.length;
   }

@@ -19,6 +19,7 @@ import {
   unlinkCase,
 } from './erasure.queries.js';
 import type { PendingErasure } from './erasure.queries.js';
+import { RetentionClock } from './retention-clock.service.js';
 import { arrivedBefore, closedBefore, CROWD, recordClosedBefore } from './retention.js';
 
 const BATCH = 100;
@@ -60,11 +61,12 @@ export class ErasureService {
     private readonly outbox: Outbox,
     private readonly deadLetters: DeadLetterAlerts,
     private readonly clock: Clock,
+    private readonly retentionClock: RetentionClock,
   ) {}
 
   /** Plans a portion of what the retention rules ask for; `eraseDue` does it. Nothing of it falls due by the minute. */
-  planRetention(): Promise<number> {
-    const now = this.clock.now();
+  async planRetention(): Promise<number> {
+    const now = await this.retentionClock.now();
     const due = { closedBefore: closedBefore(now), arrivedBefore: arrivedBefore(now) };
     return this.transactions.run(SYSTEM, (tx) => planRetention(tx, now, due, PLANNED_AT_ONCE));
   }
@@ -85,9 +87,9 @@ export class ErasureService {
   }
 
   /** Deletes records ten years after their closing, here and, told by the same commit, in the other services. Returns how many. */
-  endRecords(): Promise<number> {
+  async endRecords(): Promise<number> {
+    const at = await this.retentionClock.now();
     return this.transactions.run(SYSTEM, async (tx) => {
-      const at = this.clock.now();
       const ended = await endRecords(tx, recordClosedBefore(at), BATCH);
       await this.deadLetters.forget(
         tx,

@@ -7,6 +7,7 @@ import pg from 'pg';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { DueService } from '../due/due.service.js';
 import { keyCommitment } from '../identity-vault/case-keys.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
@@ -20,6 +21,7 @@ import { ChildAfterUntying1781500410000 } from '../migrations/1781500410000-chil
 import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
+import { RetentionClock } from './retention-clock.service.js';
 
 let intake: ActingIntake;
 let erasures: ErasureService;
@@ -37,6 +39,8 @@ const eraseDue = async (): Promise<void> => {
   await erasures.planRetention();
   await erasures.eraseDue(new Portions());
 };
+/** What the worker does at its start, and then once an hour. */
+const nextHour = () => new ErasureWorker(erasures, intake.app.get(RetentionClock)).runDue();
 
 const DPO: DemoUserName = 'dina.dpo';
 const REASONS = 'The person asked for it, and no claim is pending any more.';
@@ -529,9 +533,23 @@ test('the rules run by themselves: disclosures go at closing, the file a year la
   await eraseDue();
   expect(await intake.count('person_identity', file)).toBe(1);
   await intake.clock.advance({ days: 3 });
-  await new ErasureWorker(erasures).runDue(); // as at its start, and then once an hour
+  await nextHour();
   expect([await intake.count('person_identity', file), await intake.count('person_identity', claimed)]).toEqual([0, 1]);
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: claimed.caseRef, hold: 'claim' });
+});
+
+test('after a start with a clock that is far ahead nothing is erased for its age, until that has lasted', async () => {
+  const [old, asked] = [await closed(await registered()), await closed(await registered())];
+  await intake.clock.advance({ days: 367 });
+  await intake.outside.query(`UPDATE retention_clock SET reached = now() - interval '11 days'`);
+  await intake.post(DPO, `/api/returns/${asked.caseRef}/erasure`, { reasons: REASONS });
+  await nextHour();
+  await nextHour();
+  expect([await intake.count('person_identity', old), await intake.count('person_identity', asked)]).toEqual([1, 0]);
+  await expect(erasures.endRecords()).rejects.toThrow('days ahead');
+  await expect(intake.app.get(DueService).eraseDrafts()).rejects.toThrow('days ahead');
+  await nextHour();
+  expect(await intake.count('person_identity', old)).toBe(0);
 });
 
 test('danger that is reported after the closing keeps the file for a year, also where its erasure waits already; silence does not', async () => {

@@ -300,6 +300,7 @@ import { HandOverMeetsOrder1781900200000 } from './1781900200000-hand-over-meets
 import { LinksJudgeConflicts1781900200100 } from './1781900200100-links-judge-conflicts.js';
 import { StandingInParts1781900400000 } from './1781900400000-standing-in-parts.js';
 import { DaysPlannedOnce1781900400100 } from './1781900400100-days-planned-once.js';
+import { RetentionClock1782000100000 } from './1782000100000-retention-clock.js';
 
 /** Intake's schema, oldest first. */
 
@@ -603,6 +604,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LinksJudgeConflicts1781900200100,
   StandingInParts1781900400000,
   DaysPlannedOnce1781900400100,
+  RetentionClock1782000100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

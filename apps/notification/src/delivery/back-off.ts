@@ -70,6 +70,9 @@ export function countsAgainstHost({ content, attempts, failing }: Attempted, { o
 /** A webhook that is back is found within the hour, however long it was away. */
 const LONGEST_BLOCK_MS = 60 * MINUTE;
 
+/** No receiver, and no delivery that was tried, is made to wait for so long by a clock that is right. */
+export const BEYOND_ANY_WAIT_MS = { receiver: LONGEST_BLOCK_MS + MINUTE, delivery: Math.max(...WAITS_MS) + MINUTE };
+
 /** A sender that has not said by then what became of its deliveries, or that it still has them, is taken for dead. */
 export const LEASE_MS = 2 * MINUTE;
 

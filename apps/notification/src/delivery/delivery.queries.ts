@@ -131,6 +131,16 @@ export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date
     .sort((a, b) => urgencyOf(a.content) - urgencyOf(b.content));
 }
 
+/** Makes due what waits until after `beyond`, unless for quiet hours: that was never tried, and is not from the future. Returns how many. */
+export async function bringForward(tx: Tx, beyond: Date, at: Date, limit: number): Promise<number> {
+  const [, brought] = await tx.query<[unknown, number]>(
+    `UPDATE delivery SET attempt_at = $2 WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery
+       WHERE state = 'pending' AND attempt_at > $1 AND (attempts > 0 OR created_at > $1) LIMIT $3 FOR UPDATE SKIP LOCKED))`,
+    [beyond, at, limit],
+  );
+  return brought;
+}
+
 /** What is locked is being settled. */
 export async function renewLeases(tx: Tx, deliveryIds: readonly string[], until: Date): Promise<void> {
   await tx.query(

@@ -10,6 +10,7 @@ import { SecretBox } from '../secret/secret-box.service.js';
 import type { Content } from '../text/notice.js';
 import { markFailed } from './delivery.queries.js';
 import { Receivers } from './receivers.service.js';
+import { Sender } from './sender.service.js';
 
 let service: NotificationHarness;
 
@@ -106,6 +107,21 @@ test('an escalation is a mail of its own, to those it goes up to', async () => {
   await service.due();
   await service.due();
   expect(service.mail.mails.map((mail) => mail.subject)).toEqual(['[safeguard] Escalated: AL-02']);
+});
+
+test('a failure while the clock was a year ahead keeps no mail back once it is right again', async () => {
+  await subscribe('mona.monitor', { topics: ['AL-02'] });
+  await service.send(attention());
+  service.mail.refusing = 421;
+  service.clock.advance({ days: 365 });
+  await service.app.get(Sender).begin();
+  await service.app.get(Sender).idle();
+  expect(await service.rows('SELECT lane FROM receiver WHERE blocked_until >= $1', [service.clock.now()])).toEqual([{ lane: 'email' }]);
+  service.clock.advance({ days: -365 });
+  service.mail.refusing = null;
+  await service.send(attention());
+  await service.due();
+  expect(service.mail.mails).toHaveLength(2);
 });
 
 test('a mail host that is away or refuses for a while loses nothing and doubles nothing', async () => {

@@ -23,6 +23,15 @@ export async function blockReceiver(tx: Tx, lane: string, until: Date | null): P
   await tx.query(`UPDATE receiver SET blocked_until = coalesce($2::timestamptz, 'infinity') WHERE lane = $1`, [lane, until]);
 }
 
+/** Those that are left alone for a time, and until after `beyond`. */
+export async function unblockReceivers(tx: Tx, beyond: Date, at: Date): Promise<void> {
+  await tx.query(
+    `UPDATE receiver SET blocked_until = $2, failing_since = least(failing_since, $2) WHERE lane = ANY (ARRAY(
+       SELECT lane FROM receiver WHERE blocked_until > $1 AND isfinite(blocked_until) FOR UPDATE SKIP LOCKED))`,
+    [beyond, at],
+  );
+}
+
 /** Since when it had been failing; undefined when it had not. */
 export async function endFailure(tx: Tx, lane: string): Promise<Date | undefined> {
   const [rows] = await tx.query<[{ since: Date }[], number]>(

@@ -8,6 +8,7 @@ import { EscalationService } from '../alert/escalation.service.js';
 import { HandOverService } from '../alert/hand-over.service.js';
 import { NewcomerService } from '../alert/newcomer.service.js';
 import { DigestService } from '../delivery/digest.service.js';
+import { MisdatedWaits } from '../delivery/misdated-waits.service.js';
 import { Sender } from '../delivery/sender.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { NotificationConfig } from '../notification.config.js';
@@ -17,6 +18,7 @@ import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 
 /** What batches side by side did not see of each other is rare, and seen to a moment later. */
 const RECONCILE_MS = 10_000;
+const MINUTE_MS = 60_000;
 
 /** Deadlines of alerts and what waits to be told. */
 @Injectable()
@@ -27,6 +29,7 @@ export class DueWorker extends DueTasks {
     handOvers: HandOverService,
     digests: DigestService,
     sender: Sender,
+    waits: MisdatedWaits,
     organisations: OrganisationService,
     erasures: ErasureService,
     absences: AbsenceService,
@@ -40,6 +43,7 @@ export class DueWorker extends DueTasks {
       { name: 'hand-overs', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
+      { name: 'misdated waits', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => waits.end()) },
       { name: 'delivery', run: () => sender.begin() },
       { name: 'erased persons', run: (portions) => erasures.reduceDue(portions) },
       { name: 'absences', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => absences.look()) },

@@ -1,3 +1,4 @@
+import { ClockWatch } from './clock-watch.js';
 import { atMostEvery, DueTasks } from './due-tasks.js';
 
 class Tasks extends DueTasks {}
@@ -116,6 +117,23 @@ describe('in the course of half an hour', () => {
       if (tasks.lookForStalled().includes('arrival')) stalled.push(minute);
     }
     expect(stalled).toEqual(expected);
+  });
+
+  test.each<[string, (minute: number) => number, number[]]>([
+    ['is a year ahead for three minutes', (minute) => (minute >= 2 && minute < 5 ? 365 : 0), [2, 3, 4]],
+    ['is a year behind for one', (minute) => (minute === 2 ? -365 : 0), [2]],
+    ['leaps twice', (minute) => (minute === 2 || minute === 20 ? 365 : 0), [2, 20]],
+    ['leaps and stays', (minute) => (minute >= 2 ? 365 : 0), MINUTES.slice(2, 17)],
+    ['is put forward by half a day, thrice', (minute) => Math.min(minute, 3) / 2, []],
+  ])('due work waits no longer than it must for a clock that %s', async (_title, daysAhead, expected) => {
+    let minute = 0;
+    const elapsedMs = () => minute * 60_000;
+    const clock = { now: () => new Date(elapsedMs() + daysAhead(minute) * 86_400_000) };
+    const waited = new Set(MINUTES);
+    const run = () => Promise.resolve(Number(waited.delete(minute)));
+    const tasks = new Tasks(0, [{ name: 'arrival', run }], new ClockWatch(clock, elapsedMs));
+    for (minute of MINUTES) await tasks.runDue();
+    expect([...waited]).toEqual(expected);
   });
 
   test('a task that hangs is stalled', () => {

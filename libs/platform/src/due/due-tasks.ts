@@ -1,4 +1,5 @@
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import { ClockWatch } from './clock-watch.js';
 import type { Portions } from './portions.js';
 import { WatchedTask } from './watched-task.js';
 
@@ -10,6 +11,7 @@ export interface DueTask {
 
 /** Turns of one round at most: then there is a pause, even for a task that never ends. */
 const TURNS = 50;
+const HOST_CLOCK = new ClockWatch();
 
 /**
  * Deadlines are rows with a due time (design 3, Time): whoever runs picks them up, a service that was stopped catches up when
@@ -25,6 +27,7 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
   constructor(
     private readonly everyMs: number,
     tasks: readonly DueTask[],
+    private readonly clockWatch = HOST_CLOCK,
   ) {
     this.tasks = tasks.map(({ name, run }) => new WatchedTask(name, run));
   }
@@ -46,7 +49,7 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
       for (const task of this.tasks) {
-        if (this.stopped) return;
+        if (this.stopped || this.clockWatch.isInDoubt()) return;
         if (performance.now() < (leftOutUntil.get(task) ?? 0)) continue;
         const portion = await task.attempt();
         if (portion === 'failed') leftOutUntil.set(task, this.everyMs === 0 ? Infinity : performance.now() + this.everyMs);
