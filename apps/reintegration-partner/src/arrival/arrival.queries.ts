@@ -35,7 +35,6 @@ export interface Expected extends FollowedCase {
   readonly scheduledArrivalAt: string | null;
   readonly outside: boolean;
   readonly moreFollowUps: boolean;
-  readonly monitoringDeclined: boolean;
   readonly dueAt: Date;
 }
 
@@ -48,22 +47,20 @@ export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<Arr
   ]);
 }
 
-/** Somebody is on the way, and awaited anew. A no to visits stays, unless another departure follows one that was called off: it may be another person's. */
+/** Somebody is on the way, and awaited anew. */
 export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
     `INSERT INTO arrival AS a (case_ref, authority, country, partner_id, organisation, by_liaison, departed_at, scheduled_arrival_at,
        outside, more_follow_ups, monitoring_declined, state, due_at)
      SELECT "caseRef", authority, country, "partnerId", organisation, ${BY_LIAISON}, "departedAt", "scheduledArrivalAt", outside,
-       "moreFollowUps", "monitoringDeclined", 'expected', "dueAt"
+       "moreFollowUps", false, 'expected', "dueAt"
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "partnerId" uuid, organisation text,
        "departedAt" timestamptz, "scheduledArrivalAt" timestamptz, outside boolean, "moreFollowUps" boolean,
-       "monitoringDeclined" boolean, "dueAt" timestamptz)
+       "dueAt" timestamptz)
      ON CONFLICT (case_ref) DO UPDATE SET authority = excluded.authority, country = excluded.country, partner_id = excluded.partner_id,
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
        scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = excluded.more_follow_ups,
-       monitoring_declined = excluded.monitoring_declined
-         OR a.monitoring_declined AND (a.state <> 'called-off' OR a.departed_at = excluded.departed_at),
        state = 'expected', due_at = excluded.due_at, warned = 0,
        condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL, reported_at = NULL`,
     [JSON.stringify(rows)],

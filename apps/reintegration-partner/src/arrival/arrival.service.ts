@@ -63,7 +63,6 @@ export class ArrivalService {
         outside: departure.outside,
         // What is not known about the level asks for more visits, not fewer.
         moreFollowUps: departure.child || departure.level === null || ['high', 'critical'].includes(departure.level),
-        monitoringDeclined: each?.need.monitoringDeclined ?? false,
         dueAt: arrivalDue(
           { departedAt, scheduledArrivalAt: scheduled === null ? null : new Date(scheduled) },
           notMet.includes(caseRef) ? 1 : 0,
@@ -89,11 +88,6 @@ export class ArrivalService {
       tx,
       rows.filter(({ caseRef }) => notMet.includes(caseRef)),
     );
-    await this.followChoices(
-      tx,
-      before,
-      rows.flatMap(({ caseRef }) => cases.get(caseRef) ?? []),
-    );
     // After a diversion T-10 begins anew: an alarm that somebody took on would swallow the next one, and nothing else would close it.
     const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
     await this.outbox.add(
@@ -114,17 +108,6 @@ export class ArrivalService {
       tx,
       alone.map((row) => aloneAlarm(row, this.clock.now())),
     );
-  }
-
-  /** What she said of visits while no departure stood reached no plan. Of a no that the facts have lost, monitors are told (AL-44). */
-  private async followChoices(tx: Tx, before: readonly ArrivalBefore[], cases: readonly SupportCase[]): Promise<void> {
-    const hadDeclined = new Set(before.flatMap(({ caseRef, monitoringDeclined }) => (monitoringDeclined ? [caseRef] : [])));
-    const no = cases.flatMap(({ caseRef, choiceDeclined }) => (choiceDeclined ? [caseRef] : []));
-    const yes = cases.flatMap(({ caseRef, choiceDeclined, acceptedAt }) =>
-      hadDeclined.has(caseRef) && !choiceDeclined && acceptedAt !== null ? [{ caseRef, recordedAt: acceptedAt.toISOString() }] : [],
-    );
-    await this.followUps.decline(tx, no);
-    await this.followUps.resume(tx, yes);
   }
 
   /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */

@@ -26,6 +26,7 @@ import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
 import { NoToVisitsStands1781900300000 } from '../migrations/1781900300000-no-to-visits-stands.js';
+import { DeparturesHeard1782000200000 } from '../migrations/1782000200000-departures-heard.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import { IntakeFactsService } from '../support-request/intake-facts.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
@@ -1382,11 +1383,11 @@ describe('follow-ups', () => {
     expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-harbour', safety: 'harmed' });
     expect(await states(caseRef)).toBe('planned,planned,planned,planned');
 
-    // With it her no: a visit of whoever comes now may be what endangers her. Intake hears it once.
+    // With it her no: a visit of whoever comes now may be what endangers her. Intake hears it each time.
     const no = { safety: 'threatened', wish: 'stop' };
     for (const user of [CASEWORKER, COORDINATOR] as const) expect((await report(id, no, user)).body).toMatchObject({ stopped: true });
     expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
-    expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }]);
+    expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }, { stopped: true }]);
   });
 
   test('her no alone is heard from the partner before too, unless that must keep away from her', async () => {
@@ -2096,22 +2097,77 @@ describe('at the same moment', () => {
 
   test.each([
     ['the same departure', DEPARTED, true],
-    ['another', '2027-03-23T00:01:00.000Z', false],
+    ['another', '2027-03-23T09:00:00.000Z', false],
   ])('her word on visits that left the facts, when %s follows one that was called off', async (_, departedAt, declined) => {
     const caseRef = newId();
     await hear(caseRef, 'accepted-1 left-1 declined-2 unknown-3');
-    await service.rows(`UPDATE arrival SET state = 'called-off', due_at = NULL, departed_at = $1`, [departedAt]);
-    await hear(caseRef, 'left-3');
+    const events = service.app.get(ReturnEventService);
+    await service.asSystem((tx) => events.follow(tx, [said(caseRef, 9)], 'open'));
+    await service.asSystem((tx) => events.depart(tx, [departed(caseRef, { revision: 3, version: 10, departedAt })]));
     expect(await declinedVisits()).toEqual([{ declined }]);
   });
 
-  test.each(['left-1 declined-2 unknown-3', 'declined-3 unknown-4'])('her word on visits outlasts the upgrade: %s', async (story) => {
-    const [caseRef, migration] = [newId(), new NoToVisitsStands1781900300000()];
+  const orders = (words: string[]): string[][] =>
+    words.length === 0 ? [[]] : words.flatMap((word, at) => orders(words.toSpliced(at, 1)).map((rest) => [word, ...rest]));
+
+  test.each([
+    ['declined-2 unknown-3 left-3', false],
+    ['declined-1 left-1 unknown-2 left-2', true],
+    ['left-1 declined-2 accepted-3', false],
+  ])('her word on visits is the same in every order, and when the first message comes again: %s', async (story, declined) => {
+    const told = orders(story.split(' ')).map((order) => ({ caseRef: newId(), order: [...order, order[0]].join(' ') }));
+    for (const { caseRef, order } of told) await hear(caseRef, order);
+    const right = await service.rows<{ ref: string }>('SELECT case_ref AS ref FROM arrival WHERE monitoring_declined = $1', [declined]);
+    expect(told.filter(({ caseRef }) => !right.some(({ ref }) => ref === caseRef))).toEqual([]);
+  });
+
+  test('monitors hear of her word on visits from abroad that overtakes the departure, not of the no that she left with', async () => {
+    const [abroad, before] = [newId(), newId()];
+    await hear(before, 'left-1 declined-1');
+    await hear(abroad, 'accepted-1 declined-2 left-1');
+    await alarm(abroad, 'AL-44');
+    expect(service.left(AttentionRaised, ({ caseRef, code }) => caseRef === before && code === 'AL-44')).toEqual([]);
+  });
+
+  test.each([
+    ['left-1 declined-2 unknown-3', 2],
+    ['left-1 declined-2 unknown-3 left-3', null],
+    ['declined-3 unknown-4', 3],
+  ])('her word on visits outlasts the upgrade: %s', async (story, choiceRevision) => {
+    const [caseRef, migrations] = [newId(), [new NoToVisitsStands1781900300000(), new DeparturesHeard1782000200000()]];
     await hear(caseRef, `accepted-1 ${story}`);
     await service.settled();
-    await migration.down(service.db as never);
-    await migration.up(service.db as never);
-    await hear(caseRef, 'left-3');
+    for (const migration of migrations) await migration.down(service.db as never);
+    await service.rows('UPDATE support_case SET choice_revision = $1', [choiceRevision]);
+    for (const migration of migrations) await migration.up(service.db as never);
+    await hear(caseRef, 'left-3 unknown-5');
+    expect(await declinedVisits()).toEqual([{ declined: true }]);
+    await hear(caseRef, 'accepted-6');
+    expect(await declinedVisits()).toEqual([{ declined: false }]);
+  });
+
+  async function firstVisit(): Promise<{ caseRef: string; id: string }> {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    return { caseRef, id: (await followUps(caseRef))[0]!.id };
+  }
+
+  test.each(['safe', 'threatened'])('her word on visits, repeated while they are stopped, outweighs a yes between: %s', async (safety) => {
+    const { caseRef, id } = await firstVisit();
+    await report(id, { wish: 'stop' });
+    service.clock.advance({ minutes: 2 });
+    expect((await report(id, { wish: 'stop', safety })).body).toMatchObject({ stopped: true });
+    await hear(caseRef, 'accepted-3', '2027-03-23T14:01:00.000Z');
+    expect(await declinedVisits()).toEqual([{ declined: true }]);
+    await service.expectLeft(FollowUpRecorded, (each) => each.caseRef === caseRef && each.at === service.clock.now().toISOString());
+  });
+
+  test('her word on visits to the partner ends a yes that a fast clock has dated later', async () => {
+    const { caseRef, id } = await firstVisit();
+    await hear(caseRef, 'accepted-2', '2027-03-23T14:01:00.000Z');
+    await report(id, { wish: 'stop' });
+    await hear(caseRef, 'left-2');
     expect(await declinedVisits()).toEqual([{ declined: true }]);
   });
 

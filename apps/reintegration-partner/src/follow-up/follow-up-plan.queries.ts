@@ -1,4 +1,6 @@
+import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { WordsOnVisits } from './choice-of-visits.js';
 import type { PlannedFollowUp } from './due-dates.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -45,24 +47,50 @@ export async function fillCountries(tx: Tx, cases: readonly Pick<FollowedCase, '
     );
 }
 
-/** The persons said that they want no more visits. Answers those of whom that is news, and whose last visit was still to come. */
-export function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>[]> {
+/** It is later than any yes that was heard before it, whatever the clock of intake says. */
+export async function noteStop(tx: Tx, caseRef: string, at: Date): Promise<void> {
+  await tx.query(
+    `UPDATE arrival a SET stopped_at = greatest(a.stopped_at, $2, CASE WHEN NOT c.choice_declined THEN c.choice_at + interval '1 ms' END)
+     FROM support_case c WHERE a.case_ref = $1 AND c.case_ref = $1`,
+    [caseRef, at],
+  );
+}
+
+/** Under the lock of the cases. */
+export async function noteDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
+  await tx.query(
+    `UPDATE support_case c SET departures = c.departures || r.heard
+     FROM (SELECT ref, jsonb_agg(jsonb_build_object('departedAt', at, 'revision', revision)) AS heard
+           FROM unnest($1::uuid[], $2::timestamptz[], $3::integer[]) AS d (ref, at, revision) GROUP BY ref) r
+     WHERE c.case_ref = r.ref AND NOT c.departures @> r.heard AND NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r.ref)`,
+    (['caseRef', 'departedAt', 'revision'] as const).map((field) => departures.map((each) => each[field])),
+  );
+}
+
+export interface Visited extends FollowedCase, WordsOnVisits {
+  readonly isAbroad: boolean;
+  readonly wasDeclined: boolean;
+  readonly hadLastVisit: boolean;
+  readonly arrivedAt: Date | null;
+  readonly moreFollowUps: boolean;
+}
+
+/** The caller holds the cases or the arrivals: after a wait here, only the arrival would be read anew. */
+export function lockWordsOnVisits(tx: Tx, caseRefs: readonly string[]): Promise<Visited[]> {
   return tx.query(
-    `WITH declined AS (UPDATE arrival SET monitoring_declined = true WHERE case_ref = ANY ($1::uuid[]) AND NOT monitoring_declined
-                       RETURNING case_ref, authority, country)
-     SELECT d.case_ref AS "caseRef", d.authority, d.country FROM declined d
-      WHERE NOT EXISTS (SELECT FROM follow_up f WHERE f.case_ref = d.case_ref AND f.position > 0 AND f.month >= 12 AND f.state = 'recorded')`,
+    `SELECT case_ref AS "caseRef", a.authority, a.country, a.partner_id AS "partnerId", a.organisation, a.by_liaison AS "byLiaison",
+       a.arrived_at AS "arrivedAt", a.more_follow_ups AS "moreFollowUps", a.monitoring_declined AS "wasDeclined",
+       a.stopped_at AS "stoppedAt", a.departed_at AS "departedAt", c.departures, c.phase = 'departed' AS "isAbroad", c.revision,
+       coalesce(c.choice_revision, c.revision) AS "choiceRevision", c.choice_declined AS "choiceDeclined", c.choice_at AS "choiceAt",
+       (SELECT count(*) > 0 FROM follow_up f
+        WHERE f.case_ref = a.case_ref AND f.position > 0 AND f.month >= 12 AND f.state = 'recorded') AS "hadLastVisit"
+     FROM arrival a JOIN support_case c USING (case_ref) WHERE case_ref = ANY ($1::uuid[]) ORDER BY case_ref FOR UPDATE OF a`,
     [caseRefs],
   );
 }
 
-export async function noteStop(tx: Tx, caseRef: string, at: Date): Promise<void> {
-  await tx.query('UPDATE arrival SET stopped_at = greatest(stopped_at, $2) WHERE case_ref = $1', [caseRef, at]);
-}
-
-export async function hasDeclined(tx: Tx, caseRef: string): Promise<boolean> {
-  const rows = await tx.query<object[]>('SELECT FROM arrival WHERE case_ref = $1 AND monitoring_declined', [caseRef]);
-  return rows.length > 0;
+export async function setDeclined(tx: Tx, caseRef: string, isDeclined: boolean): Promise<void> {
+  await tx.query('UPDATE arrival SET monitoring_declined = $2 WHERE case_ref = $1', [caseRef, isDeclined]);
 }
 
 /** No more visits; answers the reports that somebody still waited for. */
@@ -76,30 +104,6 @@ export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<st
     [caseRefs],
   );
   return overdue.map(({ id }) => id);
-}
-
-export interface YesToVisits {
-  readonly caseRef: string;
-  /** Of the revision that has it. */
-  readonly recordedAt: string;
-}
-
-/**
- * The persons want to be visited again after they had declined it. Answers those who have arrived, for whom there may never have been a plan.
- * A yes from before they told a partner to stop is none, however late it comes. Of one moment it counts, as it does in intake.
- */
-export async function acceptMonitoring(
-  tx: Tx,
-  said: readonly YesToVisits[],
-): Promise<(FollowedCase & { readonly arrivedAt: Date; readonly moreFollowUps: boolean })[]> {
-  const [accepted] = await tx.query<[(FollowedCase & { arrivedAt: Date; moreFollowUps: boolean; state: string })[], number]>(
-    `UPDATE arrival SET monitoring_declined = false FROM unnest($1::uuid[], $2::timestamptz[]) AS yes (ref, at)
-     WHERE case_ref = yes.ref AND monitoring_declined AND (stopped_at IS NULL OR stopped_at <= yes.at)
-     RETURNING case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
-       arrived_at AS "arrivedAt", more_follow_ups AS "moreFollowUps", state`,
-    [said.map(({ caseRef }) => caseRef), said.map(({ recordedAt }) => recordedAt)],
-  );
-  return accepted.filter(({ state }) => state === 'confirmed');
 }
 
 /** Plans anew what was stopped and is still ahead, and the last one that has fallen due, for whoever has not declined it. */

@@ -1,23 +1,26 @@
 import { Injectable } from '@nestjs/common';
+import type { ReturnDeparted } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { attentionCleared } from '../support-request/support-messages.js';
+import { choiceOfVisits } from './choice-of-visits.js';
 import { followUpPlan, overdueFrom } from './due-dates.js';
 import { overdueKey, visitsEndedAlarm } from './follow-up-alarms.js';
 import {
-  acceptMonitoring,
-  declineMonitoring,
   fillCountries,
   insertPlan,
+  lockWordsOnVisits,
   moveToAuthority,
+  noteDepartures,
   noteStop,
   resumePlans,
+  setDeclined,
   setPlansAside,
   stopPlans,
 } from './follow-up-plan.queries.js';
-import type { YesToVisits } from './follow-up-plan.queries.js';
+import type { Visited } from './follow-up-plan.queries.js';
 import { nextEventVersion } from './follow-up.queries.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -45,21 +48,36 @@ export class FollowUpPlanService {
     return plan.map((each) => each.dueAt);
   }
 
-  /** CN-05 taken back after the departure, here or at the authority: visits stop, and nobody is reminded of one. What was alarming before stays so. */
-  async decline(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  /** The one place where visits end or begin again on her word (CN-05). What was alarming before stays so. As the system. */
+  async followChoices(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
-    const unwatched = await declineMonitoring(tx, caseRefs);
-    await this.outbox.add(
+    for (const each of await lockWordsOnVisits(tx, caseRefs)) {
+      const choice = choiceOfVisits(each);
+      const isDeclined = choice !== 'visited';
+      // While no departure stands, all but her no to a partner waits for the next one.
+      const isDue = each.isAbroad || (isDeclined && each.stoppedAt !== null);
+      if (!isDue || isDeclined === each.wasDeclined) continue;
+      await setDeclined(tx, each.caseRef, isDeclined);
+      await (isDeclined ? this.stop(tx, [each.caseRef]) : this.resume(tx, each));
+      const { caseRef, authority, country } = each;
+      if (choice === 'ended' && !each.hadLastVisit)
+        await this.outbox.add(tx, [visitsEndedAlarm({ caseRef, authority, country }, this.clock.now())]);
+    }
+  }
+
+  /** Also of those that were overtaken: only the first of a journey says with which facts she left. */
+  async followDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
+    await noteDepartures(tx, departures);
+    await this.followChoices(
       tx,
-      unwatched.map((each) => visitsEndedAlarm(each, this.clock.now())),
+      departures.map(({ caseRef }) => caseRef),
     );
-    await this.stop(tx, caseRefs);
   }
 
   /** She told a partner. No revision has that yet, so only its hour tells an older yes from a new one. */
   async declineHere(tx: Tx, caseRef: string, at: Date): Promise<void> {
     await noteStop(tx, caseRef, at);
-    await this.decline(tx, [caseRef]);
+    await this.followChoices(tx, [caseRef]);
   }
 
   /** Nobody is there to be visited: the departure was taken back, or the person has died. */
@@ -92,25 +110,18 @@ export class FollowUpPlanService {
   }
 
   /** CN-05 given again: the visits go on, with the one that is due. Else a false no would cost her half a year, or the last visit. */
-  async resume(tx: Tx, said: readonly YesToVisits[]): Promise<void> {
-    if (said.length === 0) return;
-    const at = this.clock.now();
-    const arrived = await acceptMonitoring(tx, said);
-    await resumePlans(
+  private async resume(tx: Tx, arrival: Visited): Promise<void> {
+    const { caseRef, arrivedAt, moreFollowUps } = arrival;
+    if (arrivedAt === null) return;
+    const [at, { timers }] = [this.clock.now(), this.catalogues.catalogue];
+    await resumePlans(tx, [caseRef], at, overdueFrom(at, timers));
+    // There may never have been a plan.
+    const plan = followUpPlan(arrivedAt, moreFollowUps, timers).filter(({ dueAt }) => dueAt > at);
+    await insertPlan(
       tx,
-      arrived.map(({ caseRef }) => caseRef),
-      at,
-      overdueFrom(at, this.catalogues.catalogue.timers),
+      arrival,
+      plan.map((each) => ({ ...each, followUpId: newId() })),
     );
-    for (const arrival of arrived) {
-      const { arrivedAt, moreFollowUps } = arrival;
-      const plan = followUpPlan(arrivedAt, moreFollowUps, this.catalogues.catalogue.timers).filter(({ dueAt }) => dueAt > at);
-      await insertPlan(
-        tx,
-        arrival,
-        plan.map((each) => ({ ...each, followUpId: newId() })),
-      );
-    }
   }
 
   /** The version of the next event of a case abroad: arrival, visits and concerns are counted together. */

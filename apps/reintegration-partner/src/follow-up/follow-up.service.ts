@@ -13,7 +13,7 @@ import { ConcernService } from './concern.service.js';
 import { reportableFrom } from './due-dates.js';
 import { adverseAlarm, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
 import { contradiction, isAdverse, tellsOfDanger, tellsOfHarm, wasNotReached } from './follow-up-findings.js';
-import { hasDeclined, insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
+import { insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
@@ -97,17 +97,17 @@ export class FollowUpService {
         const former = dto.wish === 'stop' ? await this.concerns.heardAs(tx, caller, caseRef) : undefined;
         if (former === undefined) throw notFound;
         checkTold(caller, former, dto);
-        await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId: former.partnerId, adverse: false });
-        return { followUpId, adverse: false, last: true, stopped: true };
+        return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId: former.partnerId, adverse: false });
       }
       const isAnyLeft = (await remaining(tx, caseRef)) > 0;
       if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
       // Danger and a no are always heard.
-      const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
+      const isUrgent = tellsOfDanger(dto) || dto.wish === 'stop';
       const silences = await asSystem(tx, () => silencesAt(tx, planned, at));
       const refusal = outOfTurn(planned, dto, silences, at);
       if (refusal !== null && !isUrgent) throw refusal;
       checkTold(caller, planned, dto);
+      if (refusal !== null && !isAnyLeft) return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: false });
       const reachedAt = reachedAtOf(dto, at);
       // Found after all, it counts for its month: without the twelfth, follow-up is never complete.
       const followUp =
@@ -120,7 +120,7 @@ export class FollowUpService {
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
       const stopped = dto.wish === 'stop';
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
-      if (stopped) await this.plans.declineHere(tx, caseRef, at);
+      if (stopped) await asSystem(tx, () => this.plans.declineHere(tx, caseRef, at));
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
       const secondInARow = notReached && (await asSystem(tx, () => missedBefore(tx, followUp.followUpId)));
@@ -176,21 +176,24 @@ export class FollowUpService {
     return { concernId, followUpId, adverse: true, last: true, stopped };
   }
 
-  /** Her no holds for whoever visits now. Intake has to hear it too: else its next revision would say that she wants visits. */
+  /**
+   * Her no holds for whoever visits now, and counts also while nobody does: a yes may be on its way. Intake has to hear it too: else its next
+   * revision would say that she wants visits.
+   */
   private async endVisitsOfAll(
     tx: Tx,
     caller: Caller,
     about: Pick<FollowUpRecorded, 'caseRef' | 'followUpId' | 'partnerId' | 'adverse'>,
-  ): Promise<void> {
+  ): Promise<FollowUpReportView> {
     const { caseRef, followUpId, adverse } = about;
     const at = this.clock.now();
     // First, for its lock.
     const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
-    if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
     await asSystem(tx, () => this.plans.declineHere(tx, caseRef, at));
     const found = { adverse, stopped: true };
     await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, month: 0, version, at: at.toISOString(), last: true })]);
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
+    return { followUpId, ...found, last: true };
   }
 
   private async saidBy(

@@ -76,6 +76,7 @@ import { RefusalNamed1781600400000 } from './1781600400000-refusal-named.js';
 import { LastChoice1781800200000 } from './1781800200000-last-choice.js';
 import { NothingUnknown1781800200001 } from './1781800200001-nothing-unknown.js';
 import { NoToVisitsStands1781900300000 } from './1781900300000-no-to-visits-stands.js';
+import { DeparturesHeard1782000200000 } from './1782000200000-departures-heard.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -162,4 +163,5 @@ export const MIGRATIONS: MigrationClass[] = [
   LastChoice1781800200000,
   NothingUnknown1781800200001,
   NoToVisitsStands1781900300000,
+  DeparturesHeard1782000200000,
 ];

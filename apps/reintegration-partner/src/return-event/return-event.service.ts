@@ -3,6 +3,7 @@ import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
+import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import { MovedDatesService } from '../support-request/moved-dates.service.js';
@@ -29,6 +30,7 @@ export class ReturnEventService {
     private readonly cases: SupportCaseService,
     private readonly effects: CaseEffectsService,
     private readonly arrivals: ArrivalService,
+    private readonly followUps: FollowUpPlanService,
     private readonly movedDates: MovedDatesService,
     private readonly hours: ArrivalHourService,
     private readonly tracing: TracingEndService,
@@ -79,6 +81,7 @@ export class ReturnEventService {
     const caseRefs = [...changed.keys()];
     const asked = await this.cases.lock(tx, caseRefs);
     await this.arrivals.expect(tx, current, asked);
+    await this.followUps.followDepartures(tx, departures);
     await this.cases.noteLeaving(tx, caseRefs);
     await this.hours.endFirstQuestions(tx, caseRefs, this.clock.now());
     const cases = await this.cases.read(tx, caseRefs);

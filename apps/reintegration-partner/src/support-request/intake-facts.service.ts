@@ -73,10 +73,30 @@ export class IntakeFactsService {
       return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];
     });
     const newest = new Set(current.map(({ record }) => record));
-    await this.followChoices(
+    // Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it.
+    const superseded = newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record));
+    const heardLate = await noteChoices(
       tx,
-      newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record)),
+      superseded.map((record) => ({
+        caseRef: record.caseRef,
+        revision: record.revision,
+        recordedAt: record.recordedAt,
+        choiceDeclined: declines(record),
+      })),
     );
+    // Also by the first facts that come: the departure may have overtaken them.
+    const left = current.filter(({ phase }) => phase === 'departed');
+    const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
+    if (sinceLeaving.length > 0)
+      await this.followUps.followRevisions(
+        tx,
+        sinceLeaving.map(({ caseRef, record: { authority, destinationCountry } }) => ({
+          caseRef,
+          authority,
+          country: destinationCountry ?? null,
+        })),
+      );
+    await this.followUps.followChoices(tx, [...heardLate, ...left.map(({ caseRef }) => caseRef)]);
     if (current.length === 0) return;
     const revised = current.filter((draft) => draft.requestVersion > 1);
     const before =
@@ -96,28 +116,6 @@ export class IntakeFactsService {
       }),
     );
     await this.directory.refresh(tx, [...needs.values()], current[0]?.directoryVersion);
-    // Also by the first facts that come: the departure may have overtaken them.
-    const left = current.filter(({ phase }) => phase === 'departed');
-    const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
-    if (sinceLeaving.length > 0)
-      await this.followUps.followRevisions(
-        tx,
-        sinceLeaving.map(({ caseRef, record: { authority, destinationCountry } }) => ({
-          caseRef,
-          authority,
-          country: destinationCountry ?? null,
-        })),
-      );
-    await this.followUps.decline(
-      tx,
-      left.flatMap(({ caseRef }) => (needs.get(caseRef)?.monitoringDeclined === true ? [caseRef] : [])),
-    );
-    await this.followUps.resume(
-      tx,
-      revised.flatMap(({ caseRef, phase, record }) =>
-        phase === 'departed' && record.facts.monitoringChoice === 'accepted' ? [{ caseRef, recordedAt: record.recordedAt }] : [],
-      ),
-    );
     const toWrite: string[] = [];
     const doubted: Doubted[] = [];
     const needlessIn = new Map<string, ConfirmationRow[]>();
@@ -166,26 +164,6 @@ export class IntakeFactsService {
       rows.map(supportRequested),
     );
     await this.doubts.ask(tx, doubted, at, toWrite);
-  }
-
-  /** Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it. */
-  private async followChoices(tx: Tx, superseded: readonly FactsOnRecord[]): Promise<void> {
-    const said = superseded.map((record) => ({
-      caseRef: record.caseRef.toLowerCase(),
-      revision: record.revision,
-      recordedAt: record.recordedAt,
-      choiceDeclined: declines(record),
-    }));
-    const abroad = await noteChoices(tx, said);
-    const last = said.filter(({ caseRef }) => abroad.includes(caseRef));
-    await this.followUps.decline(
-      tx,
-      last.flatMap(({ caseRef, choiceDeclined }) => (choiceDeclined ? [caseRef] : [])),
-    );
-    await this.followUps.resume(
-      tx,
-      last.filter(({ choiceDeclined }) => !choiceDeclined),
-    );
   }
 
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {

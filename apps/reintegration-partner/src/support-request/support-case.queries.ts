@@ -84,7 +84,7 @@ async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<s
   return new Map(rows.map((row) => [row.caseRef, row]));
 }
 
-/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers for whom it is the last word since they left. */
+/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers those abroad whose last word it is. */
 export async function noteChoices(
   tx: Tx,
   said: readonly Pick<CaseUpsert, 'caseRef' | 'revision' | 'choiceDeclined' | 'recordedAt'>[],
@@ -94,9 +94,7 @@ export async function noteChoices(
     `UPDATE support_case c SET choice_revision = r.revision, choice_declined = r.declined, choice_at = r.at
      FROM unnest($1::uuid[], $2::integer[], $3::boolean[], $4::timestamptz[]) AS r (case_ref, revision, declined, at)
      WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
-     -- By the hour too: a diversion names a later revision than the departure did.
-     RETURNING c.case_ref AS "caseRef", c.phase = 'departed'
-       AND (r.revision >= c.event_revision OR r.at > (SELECT a.departed_at FROM arrival a WHERE a.case_ref = c.case_ref)) IS TRUE AS "isAbroad"`,
+     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AS "isAbroad"`,
     (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => said.map((each) => each[field])),
   );
   return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
@@ -191,8 +189,6 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
-       r.monitoring_declined OR c.choice_declined AND (c.choice_revision >= c.event_revision) IS TRUE AS "choiceDeclined",
-       CASE WHEN NOT c.choice_declined THEN c.choice_at END AS "acceptedAt",
        CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
          FROM follow_up f WHERE f.case_ref = c.case_ref) AND (SELECT count(*) = 0 FROM concern w WHERE w.case_ref = c.case_ref) END IS TRUE AS "endedWell",
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,

@@ -104,10 +104,6 @@ export interface SupportCase {
   readonly requestId: string;
   readonly requestVersion: number;
   readonly supportLost: boolean;
-  /** Her last word on visits is a no. One that left the facts before the departure is none: it may have been another person's. */
-  readonly choiceDeclined: boolean;
-  /** When intake recorded her last word, if that is a yes. */
-  readonly acceptedAt: Date | null;
   /** Every visit was made and found her safe, and nobody has raised a concern. */
   readonly endedWell?: boolean;
   /** The day on which she was met; until then, and at the latest, that on which the longest journey would end. null: she has not left. */
