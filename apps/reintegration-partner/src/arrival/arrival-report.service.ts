@@ -11,7 +11,7 @@ import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
 import { arrivalDue, dueAgain, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
-import { isLetGo, lockArrival, recordArrival, recordRefusedHandover } from './arrival.queries.js';
+import { holdCase, isLetGo, lockArrival, recordArrival, recordRefusedHandover } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
 import { datedForRecord, isInFuture } from './report-hour.js';
@@ -35,6 +35,7 @@ export class ArrivalReportService {
   record(caller: Caller, caseRef: string, sent: ArrivalDto): Promise<ArrivalView> {
     const said = withWorry(sent);
     return this.transactions.answer(caller, async (tx) => {
+      await asSystem(tx, () => holdCase(tx, caseRef));
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       const now = this.clock.now();
       const partnerId = arrival?.partnerId ?? null;

@@ -97,24 +97,36 @@ export async function callOffArrivals(tx: Tx, caseRefs: readonly string[]): Prom
  * not even of the visits it made. Where nobody leads, the partner that did goes on until another one does: somebody must be there.
  * Answers whose partner changed; under the lock of the cases.
  */
-export function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
-  if (led.length === 0) return Promise.resolve([]);
+export async function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
+  if (led.length === 0) return [];
+  // By itself: a statement that has waited for a report does not see the visits which that one wrote.
+  const changing = await tx.query<Led[]>(
+    `SELECT r.* FROM arrival a, jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "partnerId" uuid, organisation text)
+     WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
+       AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) ORDER BY a.case_ref FOR NO KEY UPDATE OF a`,
+    [JSON.stringify(led), led.map(({ caseRef }) => caseRef)],
+  );
+  if (changing.length === 0) return [];
   return tx.query<HandedOver[]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb)
          AS r ("caseRef" uuid, "partnerId" uuid, organisation text)),
        changed AS (UPDATE arrival a SET partner_id = r."partnerId", organisation = r.organisation, by_liaison = ${BY_LIAISON}
          FROM r JOIN arrival b ON b.case_ref = r."caseRef"
          -- Named once more: a record set is taken for a hundred rows, for which reading all arrivals looks cheaper.
-         WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
-           AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) RETURNING r.*, a.by_liaison, b.partner_id AS before),
+         WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" RETURNING r.*, a.by_liaison, b.partner_id AS before),
        visits AS (UPDATE follow_up f SET
            partner_id = CASE WHEN f.state = 'recorded' THEN f.partner_id ELSE r."partnerId" END,
            organisation = CASE WHEN f.state = 'recorded' THEN NULL ELSE r.organisation END,
            by_liaison = f.state <> 'recorded' AND r.by_liaison
          FROM changed r WHERE f.case_ref = r."caseRef")
      SELECT "caseRef", before AS "from", "partnerId" AS "to" FROM changed`,
-    [JSON.stringify(led), led.map(({ caseRef }) => caseRef)],
+    [JSON.stringify(changing), changing.map(({ caseRef }) => caseRef)],
   );
+}
+
+/** As the system, before the arrival: a second change of that locks its case by the foreign key, against the order of everybody else. */
+export async function holdCase(tx: Tx, caseRef: string): Promise<void> {
+  await tx.query('SELECT FROM support_case WHERE case_ref = $1 FOR KEY SHARE', [caseRef]);
 }
 
 export async function lockArrival(tx: Tx, caseRef: string): Promise<ArrivalRow | undefined> {

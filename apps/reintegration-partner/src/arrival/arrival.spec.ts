@@ -21,7 +21,7 @@ import {
   SupportStandingQuestion,
 } from '@safeguard/contracts';
 import { newId, Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
@@ -2181,6 +2181,32 @@ describe('at the same moment', () => {
     expect(await isVisited()).toBe(false);
     await hear(caseRef, 'accepted-5', '2027-03-23T14:01:00.000Z');
     expect(await isVisited()).toBe(true);
+  });
+
+  test.each(['arrival', 'no'])('lock order: word of her %s waits for the case without holding the arrival', async (word) => {
+    const { caseRef, id } = word === 'no' ? await firstVisit() : { caseRef: await onTheWay(), id: null };
+    service.clock.set(LANDS);
+    const { answer } = await service.asSystem(async (tx) => {
+      await tx.query('SELECT FROM support_case FOR UPDATE');
+      const begun = { answer: id === null ? arrive(caseRef, { condition: 'safe', at: LANDS }) : report(id, { wish: 'stop' }) };
+      await untilWaitingForLock(service.db);
+      await tx.query('SELECT FROM arrival FOR UPDATE NOWAIT');
+      return begun;
+    });
+    expect((await answer).status).toBe(201);
+  });
+
+  test('lock order: a partner that is replaced keeps no visit that was written meanwhile', async () => {
+    const { caseRef } = await firstVisit();
+    const led = [{ caseRef, partnerId: newId(), organisation: 'ngo-lighthouse' }];
+    await service.race(
+      (tx) =>
+        tx.query(`UPDATE arrival SET version = version + 1;
+          INSERT INTO follow_up (follow_up_id, case_ref, authority, partner_id, organisation, by_liaison, position, month, due_at, overdue_at, state, report)
+          SELECT gen_random_uuid(), case_ref, authority, partner_id, organisation, false, 0, 0, now(), now(), 'recorded', '{}' FROM arrival`),
+      () => service.asSystem((tx) => service.app.get(ArrivalService).handOver(tx, led)),
+    );
+    expect(await service.rows(`SELECT FROM follow_up WHERE organisation = 'ngo-harbour'`)).toEqual([]);
   });
 
   test('a loss is dated after whatever it waited for, which may have ended the same alert', async () => {

@@ -17,9 +17,12 @@ export interface FollowUpRow extends FollowedCase {
 const COLUMNS = `follow_up_id AS "followUpId", case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation,
   by_liaison AS "byLiaison", position, month, due_at AS "dueAt", state`;
 
-/** The case of a follow-up, to lock its arrival before the follow-up itself. */
-export async function caseOfFollowUp(tx: Tx, followUpId: string): Promise<string | undefined> {
-  const rows = await tx.query<{ caseRef: string }[]>('SELECT case_ref AS "caseRef" FROM follow_up WHERE follow_up_id = $1', [followUpId]);
+/** Locks go case, arrival, follow-up. Else a second change of the arrival would lock the case last, by its foreign key. */
+export async function holdCaseOfFollowUp(tx: Tx, followUpId: string): Promise<string | undefined> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    'SELECT case_ref AS "caseRef" FROM follow_up JOIN support_case c USING (case_ref) WHERE follow_up_id = $1 FOR KEY SHARE OF c',
+    [followUpId],
+  );
   return rows[0]?.caseRef;
 }
 

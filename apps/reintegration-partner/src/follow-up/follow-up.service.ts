@@ -17,9 +17,9 @@ import { insertPlan, positionBesidePlan, remaining } from './follow-up-plan.quer
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
-  caseOfFollowUp,
   dueFollowUps,
   findingsOf,
+  holdCaseOfFollowUp,
   isLaterOneListed,
   isOvertaken,
   markOverdue,
@@ -83,7 +83,7 @@ export class FollowUpService {
     const against = contradiction(dto);
     if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
     return this.transactions.answer(caller, async (tx) => {
-      const caseRef = await asSystem(tx, () => caseOfFollowUp(tx, followUpId));
+      const caseRef = await asSystem(tx, () => holdCaseOfFollowUp(tx, followUpId));
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });

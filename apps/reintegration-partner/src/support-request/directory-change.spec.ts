@@ -140,7 +140,7 @@ test('whom a partner must let go is found, and handed over, without reading the 
   );
   const client = await service.db.connect();
   await client.query('VACUUM ANALYZE arrival, support_case');
-  const tx = client as unknown as Tx;
+  const tx = { query: async (sql: string, values: unknown[]) => (await client.query<object>(sql, values)).rows } as unknown as Tx;
   const led = { caseRef: one!.caseRef, partnerId: newId(), organisation: 'ngo-harbour' };
   const ofFinding = await pagesReadBy(client, () => casesWithoutGround(tx, [newId()], { limit: 100, except: [] }));
   const ofHandingOver = await pagesReadBy(client, () => handOver(tx, [led]));
