@@ -31,7 +31,8 @@ export interface Situated {
 
 /** Ours. The grave factors RF-01 to RF-06 and a child along (F-PR-02) for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
 const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...FORCE, dependentChildren: YES };
-const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, pregnancy: ['late', 'recent-birth'] };
+const AROUND_BIRTH: Dangers = { pregnancy: ['late', 'recent-birth'] };
+const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, ...AROUND_BIRTH };
 
 const CONCLUSIONS: readonly Conclusion[] = [
   { fact: 'assessmentStatus', paper: 'EV-01', reassuring: ['done'], awaited: 'outdated', dangers: TO_SAFETY },
@@ -45,12 +46,24 @@ const CONCLUSIONS: readonly Conclusion[] = [
 /** Other papers, and what they had to weigh. */
 const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readonly dangers: Dangers }[] = [
   { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
+  // SG-03, SG-04, SG-05, SG-07: no grave factors, but what the safety plan is asked for.
+  {
+    kinds: ['EV-02'],
+    dangers: { traffickersCanLocate: YES, debtOutstanding: YES, gaveInformation: YES, organisedNetwork: YES, ostracismRisk: YES },
+  },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
   { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...FORCE } },
   { kinds: ['EV-08', 'EV-10', 'EV-27'], dangers: FORCE },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
   // SG-28, SG-36: treatment for one ailment says nothing of the next.
-  { kinds: ['EV-23'], dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES } },
+  {
+    kinds: ['EV-23'],
+    dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES, treatmentOngoing: YES },
+  },
+  // SG-25, SG-27, SG-37: a paper that was made for one of the grounds would answer the next.
+  { kinds: ['EV-33'], dangers: { compelledOffences: YES, entryBan: YES } },
+  { kinds: ['EV-15'], dangers: { familyInHostCountry: YES, soleCarerInHost: YES } },
+  { kinds: ['EV-24'], dangers: { disability: YES, ...AROUND_BIRTH } },
   { kinds: ['EV-25'], dangers: { presenceNeeded: YES } },
   { kinds: ['EV-26'], dangers: { gaveInformation: YES } },
   // SG-23, SG-26: she agreed to go while she believed that she could not stay.

@@ -209,12 +209,20 @@ describe('what is on file', () => {
       [{ seriousIllness: 'yes' }, ['EV-23']],
       [{ substanceDependence: 'yes' }, ['EV-23']],
       [{ proceedings: 'trial', presenceNeeded: 'yes' }, ['EV-25']],
-      [{ gaveInformation: 'yes' }, ['EV-26']],
+      [{ gaveInformation: 'yes' }, ['EV-02', 'EV-26']],
+      [{ organisedNetwork: 'yes' }, ['EV-02']],
+      [{ ostracismRisk: 'yes' }, ['EV-02']],
+      [{ treatmentOngoing: 'yes' }, ['EV-23']],
+      [{ compelledOffences: 'yes' }, ['EV-33']],
+      [{ entryBan: 'yes' }, ['EV-33']],
+      [{ familyInHostCountry: 'yes' }, ['EV-15']],
+      [{ disability: 'yes' }, ['EV-24']],
+      [{ pregnancy: 'late' }, ['EV-24']],
       [{ residenceOption: 'available' }, ['EV-12', 'EV-14']],
       [{ asylumStatus: 'protected' }, ['EV-12', 'EV-14']],
       [{ detained: 'yes' }, []],
     ])('%j ends %j', (facts, ended) => {
-      const kinds = ['EV-12', 'EV-13', 'EV-14', 'EV-23', 'EV-25', 'EV-26'] as const;
+      const kinds = ['EV-02', 'EV-12', 'EV-13', 'EV-14', 'EV-15', 'EV-23', 'EV-24', 'EV-25', 'EV-26', 'EV-33'] as const;
       const { evidence } = next({ facts }, { evidence: kinds.map((kind) => ({ ...filedOn(EARLIER)[0]!, kind })) }).after;
       expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
     });

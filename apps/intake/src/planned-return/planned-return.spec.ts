@@ -1360,6 +1360,20 @@ describe('evidence', () => {
       return ((await viewOf(caseRef)) as ReturnView).evidence.filter(({ counts }) => !counts).map(({ kind }) => kind);
     };
 
+    test.each([
+      ['traffickersCanLocate', 'EV-02', 'counsellor'],
+      ['debtOutstanding', 'EV-02', 'counsellor'],
+      ['soleCarerInHost', 'EV-15', 'officer'],
+    ])('%s is answered by no %s from before it, and by the next', async (name, kind, issuerRole) => {
+      const { caseRef } = await registered();
+      const paper = record({ kind, issuerRole });
+      expect(await notCountingAfter(caseRef, { familyInHostCountry: 'yes' }, paper)).toEqual([]);
+      expect(await notCountingAfter(caseRef, { [name]: 'yes' })).toEqual([kind]);
+      await says(caseRef, { evidence: [paper] });
+      const { evidence } = (await viewOf(caseRef)) as ReturnView;
+      expect(evidence.filter((each) => each.kind === kind).map(({ counts }) => counts)).toEqual([false, true]);
+    });
+
     test('SG-35: papers on the journey do not outlast its escort', async () => {
       const { caseRef } = await registered();
       expect(await notCountingAfter(caseRef, { escortType: 'social' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
