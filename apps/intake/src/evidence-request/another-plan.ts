@@ -1,19 +1,21 @@
-import type { Facts } from '@safeguard/contracts';
-import { isForPlace, madeForNow } from '../planned-return/made-for-place.js';
+import type { Facts, TravelWindow } from '@safeguard/contracts';
+import { isForPlan, madeForNow } from '../planned-return/made-for-place.js';
 import type { SealedRequest } from './request-status.js';
 
 /** Left to users by ISO 3166: no country has it. */
 const NOWHERE = 'ZZ';
 
-/** Nothing tells the issuer that destination, way or escort have changed: what speaks for the return is asked anew. A danger is heard. */
+/** Nothing tells the issuer that destination, days, way or escort have changed: what speaks for the return is asked anew. A danger is heard. */
 export function isForAnotherPlan(
   records: readonly { readonly kind: string; readonly outcome: string }[],
-  { madeFor: asked }: SealedRequest,
+  { madeFor: asked, plannedFor: askedDays }: SealedRequest,
   facts: Facts,
+  window: TravelWindow | null,
 ): boolean {
   if (asked === undefined) return false;
   const { country, region, transit, escort } = madeForNow(facts);
-  // Older requests do not say the way.
+  // Older requests do not say the days, or the way.
+  const plannedFor = askedDays === undefined ? window : askedDays;
   const madeFor = { ...asked, transit: asked.transit ?? transit };
   // While place or escort are unknown, a paper would count for whatever is said next.
   const planned = {
@@ -24,5 +26,5 @@ export function isForAnotherPlan(
     // It may be said after the answer too, and would rest on this asylum record.
     responsibleStateTransfer: 'yes',
   } as const;
-  return !records.every((record) => isForPlace({ ...record, madeFor }, planned));
+  return !records.every((record) => isForPlan({ ...record, madeFor, plannedFor }, window, planned));
 }

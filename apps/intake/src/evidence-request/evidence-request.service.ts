@@ -68,7 +68,8 @@ export class EvidenceRequestService {
       const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
       const onFile = await this.cases.travellers(tx, standing);
       const madeFor = madeForNow(await currentFacts(tx, returnId));
-      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, email, partnerId });
+      const plannedFor = standing.current?.window ?? null;
+      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, plannedFor, email, partnerId });
       const linkExpiresAt = linkEnd(dueOn, now);
       const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };
       await insertRequest(tx, { ...asking, askedBy: caller.userId, askedAt: now });
@@ -80,13 +81,13 @@ export class EvidenceRequestService {
 
   /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
-    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now) => {
+    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, { current }) => {
       if (isHandedOver(request)) throw new Problem('request-outdated', 409, 'This was asked by an authority that had the case before.');
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
       const asked = vault?.open(`request:${requestId}`, request.sealed);
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
-      if (asked !== undefined && isForAnotherPlan(hoped, asked, await currentFacts(tx, request.returnId)))
-        throw new Problem('request-outdated', 409, 'This was asked for another destination, way or escort than is planned now.');
+      if (asked !== undefined && isForAnotherPlan(hoped, asked, await currentFacts(tx, request.returnId), current?.window ?? null))
+        throw new Problem('request-outdated', 409, 'This was asked for another destination, date, way or escort than is planned now.');
       await refuseTellingOrigin(tx, request, asked?.persons ?? []);
       const expiresAt = linkEnd(request.dueOn, now);
       const letterId = newId();
@@ -125,6 +126,7 @@ export class EvidenceRequestService {
       tx: Tx,
       request: EvidenceRequest,
       now: Date,
+      standing: CaseStanding,
     ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
   ): Promise<T> {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
@@ -133,7 +135,7 @@ export class EvidenceRequestService {
       if (request.answeredAt !== null || request.endedAt !== null) {
         throw new Problem('request-over', 409, 'This request was answered or ended.', { state: statusOf(request, now) });
       }
-      const { kind, result } = await work(tx, request, now);
+      const { kind, result } = await work(tx, request, now, standing);
       await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
       return { result };
     });

@@ -533,10 +533,33 @@ test('a link brings no paper for an escort that is gone, or for a way that its i
   expect(await answered(opinion)).toBe(200);
 });
 
-test('a link from before way and escort were sealed is held to its destination alone', () => {
+test('a link brings no opinion in favour of days that it was not asked for, and still one against', async () => {
+  const of = await registered();
+  const travels = async (travelWindow: object | null, revision: number) =>
+    expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { travelWindow }, { revision })).status).toBe(200);
+  const opinion = () => ask(of, { kinds: ['EV-35'], issuerRole: 'specialist' });
+  const answered = async ({ link }: { link: string }, outcome = 'favourable') => (await fill(link, { ...signed(of), outcome })).status;
+  const [old, certificate] = [await opinion(), await ask(of)];
+  await travels(null, 1);
+  const undated = await opinion();
+  await travels({ earliest: today(2), latest: today(28) }, 2);
+  expect([await answered(old), await answered(undated)]).toEqual([410, 410]);
+  const reminded = await intake.act('olga.officer', of, `evidence-requests/${old.requestId}/reminder`, {}, {});
+  expect(reminded.body.type).toBe('/problems/request-outdated');
+  const anew = await opinion();
+  await travels({ earliest: today(2), latest: today(27) }, 3);
+  expect([await answered(certificate), await answered(anew), await answered(old, 'adverse')]).toEqual([200, 200, 200]);
+});
+
+test('a link from before days, way and escort were sealed is held to its destination alone', () => {
   const asked = { email: '', persons: [], madeFor: { country: 'AL', region: null, transit: null } };
   const isOutdated = (destinationCountry: string) =>
-    isForAnotherPlan([{ kind: 'EV-35', outcome: 'favourable' }], asked, { destinationCountry, transitCountries: ['ME'] });
+    isForAnotherPlan(
+      [{ kind: 'EV-35', outcome: 'favourable' }],
+      asked,
+      { destinationCountry, transitCountries: ['ME'] },
+      baselineWindow(today()),
+    );
   expect(['AL', 'NG'].map(isOutdated)).toEqual([false, true]);
 });
 

@@ -201,7 +201,8 @@ export class LinkedAnswerService {
         if (refusal !== null) throw new LinkOver(refusal);
         if (isHandedOver(request) && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
-        if (isForAnotherPlan(answered, sealed, await currentFacts(tx, standing.returnId))) throw new LinkOver('revoked');
+        if (isForAnotherPlan(answered, sealed, await currentFacts(tx, standing.returnId), standing.current?.window ?? null))
+          throw new LinkOver('revoked');
         const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);

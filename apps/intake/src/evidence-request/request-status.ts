@@ -1,5 +1,5 @@
 import { DAY_MS, dayOf } from '@safeguard/contracts';
-import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
+import type { LinkedKind, LinkedRole, TravelWindow } from '@safeguard/contracts';
 import type { MadeFor } from '../planned-return/made-for-place.js';
 
 export const REQUEST_STATUSES = ['open', 'overdue', 'expired', 'answered', 'ended'] as const;
@@ -19,6 +19,8 @@ export interface SealedRequest {
   readonly onFile?: readonly string[];
   /** Where the return led then, by which way and with which escort; older requests do not say. */
   readonly madeFor?: MadeFor;
+  /** The travel window then, null where there was none; older requests do not say. */
+  readonly plannedFor?: TravelWindow | null;
   /** Which partner of the directory was asked, by the word of whoever asked. */
   readonly partnerId?: string | null;
 }
