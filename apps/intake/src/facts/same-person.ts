@@ -67,6 +67,18 @@ export function numbersGone(before: Identity, after: Identity, former: BeforeCor
   return [...allNumbers(former), ...allNumbers(before)].filter((each) => !kept.includes(plainNumber(each)));
 }
 
+/** The console keeps a passport among the numbers. */
+const documentsOf = ({ numbers = [], documents = [] }: Identity): PersonNumber[] => [
+  ...documents,
+  ...numbers.filter(({ kind }) => kind === 'passport'),
+];
+
+/** Whether somebody who had a document has another now. A number that a `former` correction took off may have been one. */
+export function gainsDocument(before: Identity = {}, after: Identity = {}, former: BeforeCorrection = {}): boolean {
+  const hadOne = [...documentsOf(before), ...allNumbers(former)].length > 0;
+  return hadOne && documentsOf(after).some((each) => !numbersOf(before).includes(plainNumber(each)));
+}
+
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth

@@ -105,7 +105,7 @@ const hasNoDecision = ({ returnDecision }: Facts): boolean => returnDecision ===
  * Answers that were given before there was a decision to contest (SG-16, SG-21), in order to go home (SG-18, SG-40), or about another
  * document (SG-41). They go also where the request repeats them: a case system sends all that it has.
  */
-export function ofEarlierSituation({ facts: before, onceOtherwise }: Situated, after: Facts): FactName[] {
+export function ofEarlierSituation({ facts: before, onceOtherwise }: Situated, after: Facts, hasNewDocument: boolean): FactName[] {
   const becomes = (name: FactName, value: string): boolean => after[name] === value && before[name] !== value;
   const still = (name: FactName): FactName[] => (after[name] === before[name] && clears(after, name) ? [name] : []);
   const turnsForced = becomes('returnBasis', 'forced') && onceOtherwise.includes('returnBasis');
@@ -114,6 +114,6 @@ export function ofEarlierSituation({ facts: before, onceOtherwise }: Situated, a
     ...(becomes('identificationStatus', 'refused') ? still('identificationChallenge') : []),
     ...(hasNoDecision(before) && !hasNoDecision(after) ? still('appealStatus') : []),
     ...(turnsForced ? [...still('reflectionStatus'), ...still('remedyStatus')] : []),
-    ...(isAnotherDocument ? still('documentMarking') : []),
+    ...(isAnotherDocument || hasNewDocument ? still('documentMarking') : []),
   ];
 }

@@ -5,7 +5,7 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { neededUntil } from '../facts/evidence-in-force.js';
-import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
+import { gainsDocument, isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { isWarning, statementsIn } from '../facts/warnings.js';
 import { correctedIdentity } from '../person/corrected-identity.js';
@@ -204,7 +204,10 @@ export function nextRevision(
     ...(isLeftOut ? [SAID_OF_ALL] : []),
     ...outgrown(file, travelWindow),
   ]);
-  const told = nextFacts(said, {}, ofEarlierSituation(file, said));
+  const hasNewDocument = persons.some(({ personRef, input }) =>
+    gainsDocument(file.identities.get(personRef), input.identity, file.beforeCorrection.get(personRef)),
+  );
+  const told = nextFacts(said, {}, ofEarlierSituation(file, said, hasNewDocument));
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.

@@ -1311,6 +1311,23 @@ describe('evidence', () => {
       expect(evidence.filter(({ counts }) => !counts).map(({ evidenceId }) => evidenceId)).toEqual(evidenceIds);
     });
 
+    test('SG-41: whether a further passport is marked is asked anew, and the check of the first still shows her age', async () => {
+      const her = { names: [{ given: 'Mirela', family: 'Renewed' }], birthDate: '1999-04-05' };
+      const { caseRef } = await registered(baseline({ persons: [{ role: 'principal', identity: her }] }));
+      const markingWith = async (numbers: string[], documentMarking = 'no', list = 'documents') => {
+        const identity = { ...her, [list]: numbers.map((number) => ({ kind: 'passport', number })) };
+        const answer = await says(caseRef, { persons: [{ role: 'principal', identity }], facts: { documentMarking } });
+        const { facts } = (await viewOf(caseRef)) as ReturnView;
+        expect([answer, facts.isChild]).toMatchObject([{ changed: true }, 'no']);
+        return facts.documentMarking;
+      };
+      expect([await markingWith(['RN 4101']), await markingWith(['RN4101'])]).toEqual(['no', 'no']);
+      expect([await markingWith(['RN4202']), await markingWith(['RN4202'])]).toEqual([undefined, 'no']);
+      expect([await markingWith([]), await markingWith(['RN4303'])]).toEqual(['no', undefined]);
+      expect([await markingWith(['RN4303']), await markingWith(['RN4505'], 'no', 'numbers')]).toEqual(['no', undefined]);
+      expect(await markingWith(['RN4404'], 'yes')).toBe('yes');
+    });
+
     test('SG-41: an emergency document takes a check of its own that lasts, and the passport’s still shows her age', async () => {
       const { caseRef } = await registered();
       for (const travelDocument of ['none', 'emergency']) await says(caseRef, { facts: { travelDocument } });
