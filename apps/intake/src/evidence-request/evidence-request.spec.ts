@@ -157,6 +157,60 @@ describe('her own yes lets nobody ask the State of origin', () => {
     expect(await standing()).toEqual([200, undefined, 'yes']);
   });
 
+  describe('nor does that of a guardian who is removed', () => {
+    const removal = (validFrom = today()) => ({ kind: 'EV-19', outcome: 'adverse', basis: 'shown', issuerRole: 'court', validFrom });
+    const repeated = { facts: { shareWithOriginAuthorities: 'yes' } };
+    async function ward() {
+      const of = await registered();
+      await change(of, { facts: { ageInDoubt: 'yes' } });
+      await agrees(of, 'guardian');
+      const { link } = await ask(of, asked);
+      return { of, standing: async () => [(await show(link)).status, (await onFile(of)).facts.shareWithOriginAuthorities] };
+    }
+
+    test('until his successor agrees, on the same day too', async () => {
+      const { of, standing } = await ward();
+      const his = { personRef: of.personRef, code: 'CN-03', ...SIGNED, whose: 'guardian', happenedAt: intake.clock.now().toISOString() };
+      const typedUp = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...his, given });
+      const { link } = await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
+      expect((await fill(link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
+      expect(await standing()).toEqual([410, undefined]);
+      await intake.clock.advance({ minutes: 1 });
+      for (const { body } of [await change(of, repeated), await typedUp(true)])
+        expect(body.errors).toMatchObject([{ rule: 'consent-anew' }]);
+      await agrees(of, 'guardian');
+      expect((await change(of, { evidence: [removal(today(-1))] })).status).toBe(200);
+      expect(await standing()).toEqual([200, 'yes']);
+      expect((await typedUp(false)).status).toBe(201);
+    });
+
+    test('also once she is an adult, until she agrees herself', async () => {
+      const { of, standing } = await ward();
+      expect((await change(of, { ...repeated, evidence: [removal()] })).status).toBe(200);
+      await change(of, { facts: { ...repeated.facts, ageInDoubt: 'no' } });
+      expect([(await onFile(of)).facts.isChild, ...(await standing())]).toEqual(['no', 410, undefined]);
+      await intake.clock.advance({ minutes: 1 });
+      await agrees(of, 'person');
+      expect(await standing()).toEqual([200, 'yes']);
+    });
+
+    test('also where it was only a fact, until the removal is retracted', async () => {
+      const of = await registered();
+      await change(of, { facts: { ...repeated.facts, ageInDoubt: 'yes' } });
+      const { evidenceIds } = (await change(of, { evidence: [removal()] })).body;
+      const { facts, revision } = await onFile(of);
+      expect(facts.shareWithOriginAuthorities).toBeUndefined();
+      await intake.act(
+        'sara.senior',
+        of,
+        `evidence/${String(evidenceIds[0])}/retraction`,
+        { reasons: 'It was filed on the wrong case.' },
+        { revision },
+      );
+      expect((await change(of, repeated)).body).toMatchObject({ changed: true });
+    });
+  });
+
   test('while nobody knows her age', async () => {
     const ageless = { facts: baselineFacts(), evidence: baselineEvidence(today()), persons: [{ role: 'principal' }] };
     const { body } = await intake.post('olga.officer', '/api/returns', ageless);

@@ -81,6 +81,23 @@ const accesses = async (file: CaseFile) =>
     )
   ).rows.map(({ outcome }: { outcome: string }) => outcome);
 
+test('the yes of a guardian who is removed opens no handover; abroad the partner may still find her', async () => {
+  const file = await registered({ ageInDoubt: 'yes', childSituation: 'unknown' }, [], false);
+  const path = `/api/returns/${file.caseRef}`;
+  for (const code of ['CN-02', 'CN-04'])
+    await intake.post('olga.officer', `${path}/consents`, { personRef: file.principal, code, given: true, ...SIGNED, whose: 'guardian' });
+  const sql = `SELECT ARRAY[partner_may_know($1, NULL), consent_stands($1, $2, 'CN-04')] AS told`;
+  const told = async () => (await intake.outside.query(sql, [file.returnId, file.principal])).rows[0].told;
+  expect(await told()).toEqual([true, true]);
+  const validFrom = intake.clock.now().toISOString().slice(0, 10);
+  const evidence = [{ kind: 'EV-19', outcome: 'adverse', basis: 'shown', issuerRole: 'court', validFrom }];
+  await intake.send('patch', 'olga.officer', path, { evidence }, { revision: 1 });
+  expect(await told()).toEqual([false, false]);
+  expect((await read('carla.coordinator', file)).body.reasons).toContain('CN-02');
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  expect(await told()).toEqual([true, false]);
+});
+
 test('her own yes opens no handover once she proves to be a child, until her guardian agrees or she has left', async () => {
   const ofChild = async () => {
     const file = await registered();

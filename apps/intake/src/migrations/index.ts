@@ -301,6 +301,7 @@ import { LinksJudgeConflicts1781900200100 } from './1781900200100-links-judge-co
 import { StandingInParts1781900400000 } from './1781900400000-standing-in-parts.js';
 import { DaysPlannedOnce1781900400100 } from './1781900400100-days-planned-once.js';
 import { RetentionClock1782000100000 } from './1782000100000-retention-clock.js';
+import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-removed-guardian.js';
 
 /** Intake's schema, oldest first. */
 
@@ -605,6 +606,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   StandingInParts1781900400000,
   DaysPlannedOnce1781900400100,
   RetentionClock1782000100000,
+  YesOfARemovedGuardian1782000400000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

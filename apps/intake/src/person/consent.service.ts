@@ -30,6 +30,7 @@ import {
   isEverybodyErased,
   isForPresentCountry,
   isGivenAgain,
+  isGuardianRemovedSince,
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
@@ -58,18 +59,20 @@ function refuseOwnYes({ roles }: Caller, { given, whose, document = '' }: Consen
   if (problems.length > 0) throw new FieldProblems(problems);
 }
 
+const isGuardians = ({ roles }: Caller, whose: ConsentDto['whose']): boolean =>
+  whose === undefined ? roles.includes('guardian') : whose === 'guardian';
+
 /**
  * For a child the guardian agrees (domain reference 10). Once she has left she may have none within reach: her own yes then opens help,
  * and still nothing to the State.
  */
 async function refuseYesOfChild(
   tx: Tx,
-  { roles }: Caller,
+  caller: Caller,
   { returnId, departure }: CaseStanding,
   { given, whose, code }: ConsentDto,
 ): Promise<void> {
-  const isGuardians = whose === undefined ? roles.includes('guardian') : whose === 'guardian';
-  if (!given || isGuardians || (departure !== null && code !== 'CN-03')) return;
+  if (!given || isGuardians(caller, whose) || (departure !== null && code !== 'CN-03')) return;
   if (await isOfChild(tx, returnId))
     throw new FieldProblems([
       {
@@ -78,6 +81,12 @@ async function refuseYesOfChild(
         detail: 'must be guardian: for a child the guardian agrees, or a parent in that role',
       },
     ]);
+}
+
+/** Typed up after his removal, it would bring back the fact that fell with him, and end a no. */
+async function refuseYesOfRemovedGuardian(tx: Tx, caller: Caller, row: ConsentRow, { whose }: ConsentDto): Promise<void> {
+  if (row.given && isGuardians(caller, whose) && (await isGuardianRemovedSince(tx, row)))
+    throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'consent-anew', detail: 'a guardian was removed since (EV-19): ask anew' }]);
 }
 
 /** A yes to CN-03 is for the State of its hour, which the caller had before them. Taken for another, it would still end her no. */
@@ -169,6 +178,7 @@ export class ConsentService {
         actId: recorded.actId,
       };
       await refuseYesForAnotherState(tx, standing, row, dto);
+      if (!isFollowed) await refuseYesOfRemovedGuardian(tx, caller, row, dto);
       const formerNo = given ? await formerNoAt(tx, row) : null;
       if (formerNo !== null) refuseOlderYes(dto, row, formerNo);
       const endsNoHere = formerNo !== null || (given && (await isAfterNo(tx, row)));

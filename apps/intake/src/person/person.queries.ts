@@ -82,6 +82,10 @@ export async function isForPresentCountry(tx: Tx, { returnId, at }: ConsentRow):
   return same;
 }
 
+export async function isGuardianRemovedSince(tx: Tx, { personRef, at }: ConsentRow): Promise<boolean> {
+  return (await tx.query<object[]>('SELECT WHERE is_guardian_removed_since($1, $2)', [personRef, at])).length > 0;
+}
+
 /** Whether the last word of this person on it, up to then, was a no. */
 export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow, 'personRef' | 'code' | 'at'>): Promise<boolean> {
   const rows = await tx.query<{ given: boolean }[]>(

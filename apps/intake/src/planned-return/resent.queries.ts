@@ -12,6 +12,24 @@ export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts |
   return rows[0]?.facts;
 }
 
+/**
+ * The newest yes to CN-03, if it is a guardian's. Where it is only a fact, it dates from the first revision that holds it, and is taken
+ * for a guardian's unless she was an adult then.
+ */
+export async function guardiansYes(tx: Tx, returnId: string): Promise<{ at: Date; isRemovedSince: boolean } | undefined> {
+  const rows = await tx.query<{ at: Date; isRemovedSince: boolean }[]>(
+    `SELECT y.at, is_guardian_removed_since(n.person_ref, y.at) AS "isRemovedSince" FROM person n CROSS JOIN LATERAL (
+       SELECT 0 AS rank, k.at, t.whose = 'guardian' AS is_guardians FROM consent k JOIN act t USING (act_id)
+        WHERE k.person_ref = n.person_ref AND k.code = 'CN-03' AND k.given
+       UNION ALL SELECT v.revision, v.recorded_at, NOT v.facts @> '{"isChild": "no"}' FROM return_revision v
+        WHERE v.return_id = $1 AND v.facts ->> 'shareWithOriginAuthorities' = 'yes'
+       ORDER BY rank, at DESC, is_guardians DESC LIMIT 1) y
+      WHERE n.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL AND y.is_guardians`,
+    [returnId],
+  );
+  return rows[0];
+}
+
 /** Those of `names` that any revision so far has held as they are `stated`. */
 export async function heldBefore(tx: Tx, returnId: string, names: readonly FactName[], stated: Facts): Promise<FactName[]> {
   if (names.length === 0) return [];

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { dayOf } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, FieldProblem } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -14,7 +15,8 @@ import { referredEvidence } from './new-registration.js';
 import { personOnFile } from './next-revision.js';
 import type { CaseFile } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
-import { factsWhenAgreed, heldBefore, sealedSources, unplannedStops } from './resent.queries.js';
+import { removalsAmong } from './removed-guardian.js';
+import { factsWhenAgreed, guardiansYes, heldBefore, sealedSources, unplannedStops } from './resent.queries.js';
 import { AUTHORITY } from './taking-back.service.js';
 import type { Change } from './warning.service.js';
 import { saidByOthers } from './who-said.queries.js';
@@ -22,7 +24,8 @@ import { saidByOthers } from './who-said.queries.js';
 const LAPSED_YES: FieldProblem = {
   pointer: '/facts/shareWithOriginAuthorities',
   rule: 'consent-anew',
-  detail: 'was agreed for another country, or before the person counted as a child: record a new consent (CN-03)',
+  detail:
+    'was agreed for another country, before the person counted as a child, or by a guardian who was removed: record a new consent (CN-03)',
 };
 const oldAnswer = (name: FactName): FieldProblem => ({
   pointer: `/facts/${name}`,
@@ -51,13 +54,13 @@ export interface News {
  */
 export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: CaseVault | undefined): Promise<News> {
   const { file, patch } = change;
-  const { facts, problems } = await newAnswers(tx, change, caller);
+  const { facts, unknown, problems } = await newAnswers(tx, change, caller);
   const originals = await originalsOf(tx, change, caller, vault);
   const evidence = patch.evidence.filter((_, index) => originals[index] === undefined);
   const isFiledInVain =
     Object.keys(patch.facts).length === 0 && (!stillCount(file, originals) || (await needsNewPlan(tx, change, originals)));
   return {
-    patch: { ...patch, facts, evidence },
+    patch: { ...patch, facts, unknown, evidence },
     originals,
     problems: [...problems, ...(isFiledInVain ? [ON_FILE] : [])],
   };
@@ -67,7 +70,10 @@ export async function newsIn(tx: Tx, change: Change, caller: Caller, vault: Case
 async function newAnswers(tx: Tx, change: Change, caller: Caller) {
   const { returnId, file, patch } = change;
   const then = patch.facts.shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
-  const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
+  const after = nextFacts(file.facts, patch.facts, patch.unknown);
+  const isVoid = after.shareWithOriginAuthorities === 'yes' && (await isAgreedByRemovedGuardian(tx, change));
+  const unknown = patch.unknown.concat(isVoid && file.facts.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []);
+  const isLapsed = then !== undefined && (isVoid || hasLapsed(then, after));
   const facts = nextFacts(patch.facts, {}, isLapsed ? ['shareWithOriginAuthorities'] : []);
   const held = caller.machine === true ? await heldBefore(tx, returnId, mayBeRepeated(file, { ...patch, facts }), facts) : [];
   const warns = held.includes('pregnancy') && (await isFirstToWarnOfPregnancy(tx, change, caller));
@@ -75,7 +81,21 @@ async function newAnswers(tx: Tx, change: Change, caller: Caller) {
   const gone = repeated.filter((name) => file.facts[name] !== facts[name]);
   // That she understood is said of that consent, and would contradict a file on which nobody has asked her.
   if (gone.includes('consentStatus') && facts.consentUnderstood === 'yes') repeated.push('consentUnderstood');
-  return { facts: nextFacts(facts, {}, repeated), problems: [...(isLapsed ? [LAPSED_YES] : []), ...gone.map(oldAnswer)] };
+  return { facts: nextFacts(facts, {}, repeated), unknown, problems: [...(isLapsed ? [LAPSED_YES] : []), ...gone.map(oldAnswer)] };
+}
+
+function papersSent({ file, patch }: Pick<Change, 'file' | 'patch'>) {
+  const known = (patch.persons ?? []).map((input) => ({ input, personRef: personOnFile(file.persons, input)?.personRef ?? '' }));
+  return referredEvidence(patch.evidence, known).evidence;
+}
+
+/** By its date, not by its coming: an old removal that is sent again leaves the successor's yes alone (SG-42). */
+async function isAgreedByRemovedGuardian(tx: Tx, change: Change): Promise<boolean> {
+  const { returnId, file } = change;
+  const sent = removalsAmong(papersSent(change), file);
+  if (sent.length === 0 && removalsAmong(file.evidence, file).length === 0) return false;
+  const yes = await guardiansYes(tx, returnId);
+  return yes !== undefined && (yes.isRemovedSince || sent.some(({ validFrom }) => validFrom >= dayOf(yes.at)));
 }
 
 /** What only the authority had said, nobody outside repeats: passed over, it would leave an officer free to enter `no` without a paper. */
@@ -120,8 +140,7 @@ const whoIs = (issuer: Issuer | undefined) => issuer && [issuerIdentity(issuer),
 
 /** A finding is heard every time, and a paper of today may be a second one, made after a change of this morning. */
 async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, caller: Caller, vault: CaseVault | undefined) {
-  const known = (patch.persons ?? []).map((input) => ({ input, personRef: personOnFile(file.persons, input)?.personRef ?? '' }));
-  const sent = referredEvidence(patch.evidence, known).evidence;
+  const sent = papersSent({ file, patch });
   const sayings = new Set(sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && validFrom < today).map(sayingOf));
   if (sayings.size === 0) return [];
   const alike = new Map(file.evidence.filter((kept) => sayings.has(sayingOf(kept))).map((kept) => [kept.evidenceId, sayingOf(kept)]));

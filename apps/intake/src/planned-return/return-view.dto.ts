@@ -144,7 +144,7 @@ export class ConsentView {
   @ApiProperty(TIME) at!: string;
   /**
    * `for-another-country`: a yes to CN-03 that does not count for this destination. `needs-guardian`: a yes that does not count, since
-   * she is or may be a child. `of-former-entry`: a no that binds from before a correction.
+   * she is or may be a child, or its guardian was removed. `of-former-entry`: a no that binds from before a correction.
    */
   @ApiPropertyOptional({ enum: CONSENT_NOTES }) note?: ConsentNote;
 }
