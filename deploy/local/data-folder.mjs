@@ -68,7 +68,7 @@ export function secretsOf(layout) {
   makeAuditKeys(layout.secrets);
   // Data from before the gateway kept a record has no key of it. With one in the place of a lost one it does not start, and says so.
   makeAuditKey(auditKeyFile(layout.secrets, 'gateway'));
-  // The key of sessions, lost, signs everybody out and no more.
+  // The key of sessions, lost, signs everybody out; partners are told to write again what had not left their devices.
   for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile, layout.clientSecretFile])
     makeKey(file, () => `${randomBytes(32).toString('base64')}\n`);
   const missing = ['postgres', 'broker', 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);

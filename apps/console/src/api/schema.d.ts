@@ -17541,6 +17541,7 @@ export interface components {
             issuer: string;
             csrfToken: string;
             keepingKeys: string[];
+            keepingMark: string;
             idleSeconds: number;
             absoluteSeconds: number;
             freshSeconds: number;

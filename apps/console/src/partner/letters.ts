@@ -23,6 +23,13 @@ const PATIENCE_MS = 30_000;
 const about = ({ to, id }: Pick<Letter, 'to' | 'id'>): string => `${to} ${id}`;
 const nameOf = ({ letter, idempotencyKey }: Kept): string => `${UNSENT}${about(letter)} ${idempotencyKey}`;
 
+/** Of a letter that opens no more, only its name says what it was about. */
+function lostOf(name: string) {
+  const [to, id] = name.slice(UNSENT.length).split(' ') as [Letter['to'], string];
+  return { name, to, id };
+}
+type Lost = ReturnType<typeof lostOf>;
+
 function post({ letter: { to, id, body }, idempotencyKey }: Kept, csrfToken: string) {
   const how = { headers: { 'idempotency-key': idempotencyKey, 'x-csrf-token': csrfToken }, signal: AbortSignal.timeout(PATIENCE_MS) };
   switch (to) {
@@ -81,9 +88,10 @@ async function sendOne({ keeping, csrfToken }: Writer, name: string, kept: Kept)
 
 interface Post {
   readonly left: readonly Kept[];
+  readonly lost: readonly Lost[];
   readonly arrived: readonly string[];
 }
-const NOTHING: Post = { left: [], arrived: [] };
+const NOTHING: Post = { left: [], lost: [], arrived: [] };
 
 /** Sends whatever waits, one after the other and danger first, in one tab at a time. */
 function sendAll(writer: Writer, onSent: () => void): Promise<Post> {
@@ -93,7 +101,8 @@ function sendAll(writer: Writer, onSent: () => void): Promise<Post> {
     const isUrgent = ([, { letter }]: (typeof waiting)[number]): boolean => tellsOfDanger(letter);
     for (const [name, kept] of [...waiting.filter(isUrgent), ...waiting.filter((each) => !isUrgent(each))])
       if (await sendOne(writer, name, kept)) onSent();
-    return { left: [...(await keeping.all<Kept>(UNSENT)).values()], arrived: [...arrived] };
+    const lost = (await keeping.unreadable(UNSENT)).map(lostOf);
+    return { left: [...(await keeping.all<Kept>(UNSENT)).values()], lost, arrived: [...arrived] };
   });
 }
 
@@ -114,7 +123,7 @@ export function useLetters() {
     networkMode: 'always',
     retry: false,
   });
-  const { left } = posted;
+  const { left, lost } = posted;
   const [isSending, setSending] = useState(false);
   /** Why the last one neither arrived nor waits here. */
   const [failure, setFailure] = useState<unknown>(null);
@@ -137,13 +146,14 @@ export function useLetters() {
   };
   return {
     left,
+    lost,
     isSending,
     failure,
     of: (to: Letter['to'], id: string): Kept | undefined => left.find(({ letter }) => letter.to === to && letter.id === id),
     hasArrived: (to: Letter['to'], id: string): boolean => posted.arrived.includes(about({ to, id })),
     /** A refusal that nothing can mend would stand above every screen for good, and hide the next. */
-    discard: async (kept: Kept): Promise<void> => {
-      await keeping.forget(nameOf(kept));
+    discard: async (kept: Kept | Lost): Promise<void> => {
+      await keeping.forget('name' in kept ? kept.name : nameOf(kept));
       await queries.refetchQueries({ queryKey: QUERY_KEY });
     },
     send: async (letter: Letter): Promise<void> => {

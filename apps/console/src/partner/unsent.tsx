@@ -6,13 +6,36 @@ import { Refusal } from '../refusals/refusal.js';
 import { tellsOfDanger } from './letter.js';
 import { caseOfRefusal, useLetters, useSending } from './letters.js';
 
-/** What waits for a network, and what was not accepted when there was one. */
-function Letters({ left, discard }: Pick<ReturnType<typeof useLetters>, 'left' | 'discard'>) {
+/** What waits for a network, what was not accepted when there was one, and what opens no more. */
+function Letters({ left, lost, discard }: Pick<ReturnType<typeof useLetters>, 'left' | 'lost' | 'discard'>) {
   const { t } = useTranslation('partner');
   const refused = left.filter((kept) => kept.refused !== undefined);
   const waiting = left.length - refused.length;
   return (
     <>
+      {lost.length > 0 && (
+        <Alert color="red">
+          <Text size="sm" fw={700}>
+            {t('letters.lost')}
+          </Text>
+          <List size="sm">
+            {lost.map((each) => (
+              <List.Item key={each.name}>
+                {each.to === 'follow-up' ? (
+                  <Anchor component={Link} href={`/follow-ups/${each.id}`} size="sm">
+                    {t('menu.follow-ups')}
+                  </Anchor>
+                ) : (
+                  `${t('case', { reference: each.id.slice(-8) })} · ${t(each.to)}`
+                )}{' '}
+                <Button size="xs" variant="default" onClick={() => void discard(each)}>
+                  {t('letters.discard')}
+                </Button>
+              </List.Item>
+            ))}
+          </List>
+        </Alert>
+      )}
       {waiting > 0 && (
         <Alert color="yellow" title={t('letters.waiting', { count: waiting })}>
           <Text size="sm">{t('letters.explained')}</Text>
@@ -47,13 +70,14 @@ function Letters({ left, discard }: Pick<ReturnType<typeof useLetters>, 'left' |
 
 /** Above every screen of a partner: what was sent off leaves from wherever they are, and its words are not waited for. */
 export default function Unsent() {
-  const { left, discard } = useLetters();
+  const { left, lost, discard } = useLetters();
+  const isAny = left.length + lost.length > 0;
   useSending();
   return (
-    <Stack gap="xs" role="status" maw={1100} mx="auto" mb={left.length > 0 ? 'md' : 0}>
-      {left.length > 0 && (
+    <Stack gap="xs" role="status" maw={1100} mx="auto" mb={isAny ? 'md' : 0}>
+      {isAny && (
         <Suspense>
-          <Letters left={left} discard={discard} />
+          <Letters left={left} lost={lost} discard={discard} />
         </Suspense>
       )}
     </Stack>

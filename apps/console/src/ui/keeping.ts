@@ -34,6 +34,8 @@ export async function countUnsent(): Promise<number> {
 interface Sealed {
   readonly iv: Uint8Array<ArrayBuffer>;
   readonly sealed: ArrayBuffer;
+  /** Whose it is; earlier versions did not say. */
+  readonly mark?: string;
 }
 
 /**
@@ -45,7 +47,10 @@ export class Keeping {
   /** What was said last is kept last. */
   private last: Promise<unknown> = Promise.resolve();
 
-  constructor(keys: readonly string[]) {
+  constructor(
+    keys: readonly string[],
+    private readonly mark: string,
+  ) {
     const bytesOf = (key: string): Uint8Array<ArrayBuffer> => Uint8Array.from(atob(key), (char) => char.charCodeAt(0));
     this.keys = Promise.all(keys.map((key) => crypto.subtle.importKey('raw', bytesOf(key), 'AES-GCM', false, ['encrypt', 'decrypt'])));
   }
@@ -60,7 +65,7 @@ export class Keeping {
       const kept = await store('readwrite');
       await Promise.all([
         ...insteadOf.map((each) => answered(kept.delete(each))),
-        answered(kept.put({ iv, sealed } satisfies Sealed, name)),
+        answered(kept.put({ iv, sealed, mark: this.mark } satisfies Sealed, name)),
         committed(kept.transaction),
       ]);
     });
@@ -75,6 +80,15 @@ export class Keeping {
 
   /** Whatever of this person's is kept under names that begin so. */
   async all<T>(beginning = ''): Promise<ReadonlyMap<string, T>> {
+    return new Map((await this.read<T>(beginning)).flatMap(({ name, value }) => (value === undefined ? [] : [[name, value] as const])));
+  }
+
+  /** Names of what is this person's and opens no more: the gateway's key was replaced. */
+  async unreadable(beginning: string): Promise<string[]> {
+    return (await this.read(beginning)).filter(({ mark, value }) => mark === this.mark && value === undefined).map(({ name }) => name);
+  }
+
+  private async read<T>(beginning: string) {
     await this.last;
     const kept = await store('readonly');
     const [names, values] = await Promise.all([
@@ -82,12 +96,9 @@ export class Keeping {
       answered(kept.getAll() as IDBRequest<Sealed[]>),
     ]);
     const opened = await Promise.all(values.map((value) => this.open<T>(value)));
-    return new Map(
-      names.flatMap((name, index) => {
-        const value = opened[index];
-        return value === undefined || !name.startsWith(beginning) ? [] : [[name, value] as const];
-      }),
-    );
+    return names
+      .map((name, index) => ({ name, mark: values[index]?.mark ?? '', value: opened[index] }))
+      .filter(({ name }) => name.startsWith(beginning));
   }
 
   private async open<T>({ iv, sealed }: Sealed): Promise<T | undefined> {
@@ -109,6 +120,6 @@ export class Keeping {
 }
 
 export function useKeeping(): Keeping {
-  const { keepingKeys } = useMe();
-  return useMemo(() => new Keeping(keepingKeys), [keepingKeys]);
+  const { keepingKeys, keepingMark } = useMe();
+  return useMemo(() => new Keeping(keepingKeys, keepingMark), [keepingKeys, keepingMark]);
 }

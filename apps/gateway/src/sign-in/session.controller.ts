@@ -1,5 +1,6 @@
 import { Controller, Get, Header, HttpCode, Post, Req, Res } from '@nestjs/common';
 import { ApiHeader, ApiOkResponse } from '@nestjs/swagger';
+import { accountMark } from '@safeguard/contracts';
 import { Public, TokenVerifier } from '@safeguard/identity';
 import { ApiProblems, Seal } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -60,6 +61,8 @@ export class SessionController {
       issuer: this.issuers.byUrl(session.issuer)?.signIn.id ?? '',
       csrfToken: csrfTokenOf(session.secret),
       keepingKeys: this.seal.keysFor(`keeping:${caller.userId}`).map((key) => Buffer.from(key).toString('base64')),
+      // It lies open on the device, so it is not the mark that lists and logs show.
+      keepingMark: accountMark({ userId: `keeping:${caller.userId}` }),
       idleSeconds: idle,
       absoluteSeconds: absolute,
       freshSeconds: this.tokens.freshSecondsOf(caller),

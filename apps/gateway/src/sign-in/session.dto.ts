@@ -15,6 +15,8 @@ export class SignedInDto {
   @ApiProperty() csrfToken!: string;
   /** For what a browser keeps of this person until it can be sent, in base64: the first seals, all open. */
   @ApiProperty({ type: [String] }) keepingKeys!: readonly string[];
+  /** By which a browser knows what it keeps of this person, also when no key opens it any more. */
+  @ApiProperty() keepingMark!: string;
   /** Seconds until the session ends if nothing is done. */
   @ApiProperty() idleSeconds!: number;
   /** Seconds until the session ends in any case. */

@@ -1,3 +1,4 @@
+import { accountMark } from '@safeguard/contracts';
 import { Browser, until } from '@safeguard/testing';
 import { spawnSync } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -61,6 +62,8 @@ describe('signing in with a browser', () => {
     expect(me).toMatchObject({ name: 'Olga Officer', organisation: 'authority-north', roles: ['officer'], issuer: 'demonstration' });
     expect(me['idleSeconds']).toBe(1_800);
     expect(me['absoluteSeconds']).toBe(36_000);
+    // No key goes into it.
+    expect(me['keepingMark']).toBe(accountMark({ userId: `keeping:${world.issuers[0]?.issuer ?? ''}|olga.officer` }));
     expect(me['freshSeconds']).toBeGreaterThan(800);
     expect(await problem(await new Browser().open(`${world.address}/auth/me`))).toBe('401 /problems/session-ended');
   });
