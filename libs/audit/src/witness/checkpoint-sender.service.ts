@@ -12,6 +12,8 @@ import { writeSubmission } from './submission.js';
 const TIMEOUT_MS = 10_000;
 /** Answers of a witness that knows another past (C2SP tlog-witness). */
 const CONTRADICTS = [409, 422];
+/** Of one that does not know the log or its key: no waiting mends that. */
+const REFUSES = [400, 401, 403, 404];
 
 /** Sends the newest checkpoint to whoever keeps it elsewhere (C2SP tlog-witness), and keeps what they sign under it. */
 export class CheckpointSender {
@@ -25,22 +27,29 @@ export class CheckpointSender {
     private readonly addresses: readonly string[],
   ) {}
 
-  /** Returns 0: whom it did not reach is offered the newest of the next round. */
+  /** Returns 0: whom it did not reach is offered the newest of the next round. Fails where one refuses, so that operators hear (AL-43). */
   async send(): Promise<number> {
     const head = await this.transactions.run(SYSTEM, latestCheckpoint);
     if (head === undefined) return 0;
     const behind = this.addresses.filter((address) => this.sizes.get(address) !== head.size);
+    const refusals: string[] = [];
     await Promise.all(
       behind.map(async (address) => {
-        await this.offer(address, head).catch((error: unknown) => {
-          this.logger.warn({ witness: new URL(address).host, err: error }, 'a checkpoint did not reach a witness');
-        });
+        const witness = new URL(address).host;
+        try {
+          const status = await this.offer(address, head);
+          if (status !== undefined) refusals.push(`witness ${witness} answered ${String(status)}`);
+        } catch (error) {
+          this.logger.warn({ witness, err: error }, 'a checkpoint did not reach a witness');
+        }
       }),
     );
+    if (refusals.length > 0) throw new Error(refusals.join(', '));
     return 0;
   }
 
-  private async offer(address: string, head: CheckpointRow): Promise<void> {
+  /** The status with which it was refused, if it was. */
+  private async offer(address: string, head: CheckpointRow): Promise<number | undefined> {
     // From a log that was cut back there is no proof: the witness says where it stands.
     const sent = this.sizes.get(address) ?? 0;
     let answer = await this.post(address, sent > head.size ? 0 : sent, head);
@@ -48,12 +57,14 @@ export class CheckpointSender {
     if (known !== undefined && known <= head.size) answer = await this.post(address, known, head);
     if (!answer.ok) {
       const { status } = answer;
+      if (REFUSES.includes(status)) return status;
       if (!CONTRADICTS.includes(status)) throw new Error(`answered ${String(status)}`);
       this.logger.error({ witness: new URL(address).host, status, known }, 'a witness does not take the audit log for what it was');
-      return;
+      return status;
     }
     await this.keep(head, await answer.text());
     this.sizes.set(address, head.size);
+    return undefined;
   }
 
   private async post(address: string, old: number, { size, note }: CheckpointRow): Promise<Response> {

@@ -44,8 +44,8 @@ afterAll(async () => {
   expect(unexpected).toEqual([]);
 });
 
-const senderOf = () =>
-  new CheckpointSender(log.transactions, [key], [`http://127.0.0.1:${String((server.address() as AddressInfo).port)}/monitor`]);
+const senderOf = (to = server) =>
+  new CheckpointSender(log.transactions, [key], [`http://127.0.0.1:${String((to.address() as AddressInfo).port)}/monitor`]);
 const cosigned = () =>
   log.rows<{ size: number; witness: string }>('SELECT size::int AS size, witness FROM audit_cosignature ORDER BY size');
 const keptNote = async (): Promise<string> => readFile(join(folder, (await readdir(folder))[0] ?? ''), 'utf8');
@@ -146,8 +146,17 @@ test('a log that was cut back while its service ran is an error in the log, not 
   };
   const [shorter] = await log.rows('SELECT size::int AS size, note FROM audit_checkpoint WHERE size = 703');
   Object.assign(sender, { transactions: cutBack, logger: { error: (said: unknown) => errors.push(said), warn: () => undefined } });
-  await sender.send();
+  await expect(sender.send()).rejects.toThrow('answered 409');
   expect(errors).toMatchObject([{ status: 409, known: 708 }]);
+});
+
+test('a witness that was not told of a new key fails the task; one that is away does not', async () => {
+  const former = verifierKey(log.keys.origin, 1, generateKeyPairSync('ed25519').publicKey);
+  const untold = witnessServer(new Witness(folder, [former], key, privateKey, () => undefined), new SystemClock(), () => undefined);
+  await once(untold.listen(0, '127.0.0.1'), 'listening');
+  const sender = senderOf(untold);
+  await expect(sender.send().finally(() => untold.close().closeAllConnections())).rejects.toThrow('answered 403');
+  expect(await sender.send()).toBe(0);
 });
 
 test('a shorter checkpoint is kept and named, unless it is only late; replays fill neither folder nor output', async () => {
