@@ -1,5 +1,5 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { createService, loadConfig } from '@safeguard/platform';
+import { CLIENT_NETWORK_HEADER, createService, loadConfig } from '@safeguard/platform';
 import { testIssuer, until } from '@safeguard/testing';
 import type { TestIssuer } from '@safeguard/testing';
 import { once } from 'node:events';
@@ -110,7 +110,7 @@ describe('raw requests', () => {
     upstream.on('request', () => (begun += 1));
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const stalled = Array.from({ length: 16 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
-    for (const socket of stalled) socket.write(`${link}content-length: 1000\r\n\r\n{`);
+    for (const socket of stalled) socket.write(`${link}content-length: 100000\r\n\r\n{`);
     await until(() => begun === 16);
     expect(statuses(await send(head('GET /api/returns', 'connection: close'), 5_000))).toEqual([200]);
     expect(await answered()).toEqual([429]);
@@ -125,7 +125,9 @@ describe('raw requests', () => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const stalled = Array.from({ length: 16 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
     for (const socket of stalled)
-      socket.write(`POST /api/returns HTTP/1.1\r\nhost: x\r\n${guest}\r\ncontent-type: application/json\r\ncontent-length: 1000\r\n\r\n{`);
+      socket.write(
+        `POST /api/returns HTTP/1.1\r\nhost: x\r\n${guest}\r\ncontent-type: application/json\r\ncontent-length: 100000\r\n\r\n{`,
+      );
     await until(() => begun === 16);
     const answer = await send(head('GET /api/returns', 'connection: close'), 5_000);
     for (const socket of stalled) socket.destroy();
@@ -226,7 +228,8 @@ describe('raw requests', () => {
   test('a client that goes away in the middle of its body leaves no request behind, and no service is blamed', async () => {
     const warnings: unknown[] = [];
     gateway.useLogger({ log: () => undefined, warn: (said: unknown) => warnings.push(said), error: () => undefined });
-    await send(head('POST /api/returns', 'content-type: application/json', 'content-length: 1000') + 'half', 200);
+    const half = (length: string) => send(head('POST /api/returns', 'content-type: application/json', length) + 'half', 200);
+    await Promise.all([half('content-length: 1000'), half('content-length: 100000')]);
     expect(reached).toEqual([]);
     expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
     expect(warnings).not.toContainEqual(expect.objectContaining({ service: 'intake' }));
@@ -252,6 +255,16 @@ describe('raw requests', () => {
     await until(() => late.closed);
     await send(head('GET /api/returns', 'connection: close'));
     expect(errors).toEqual([]);
+  });
+
+  test('a whole write is passed on though its client left while its token was checked', async () => {
+    const unseen = await issuer.token('rita.representative');
+    const socket = connect((gateway.getHttpServer().address() as AddressInfo).port, '127.0.0.1');
+    socket
+      .end(head('POST /api/returns/stop', 'content-type: application/json', 'content-length: 2').replace(token, unseen) + '{}')
+      .resume();
+    await until(() => reached.length > 0, 10_000);
+    expect(reached).toMatchObject([{ body: '{}', headers: { [CLIENT_NETWORK_HEADER]: '127.0.0.0/24' } }]);
   });
 
   test('what a service says about itself stays inside', async () => {
@@ -288,7 +301,7 @@ describe('raw requests', () => {
     reading.write(head('GET /api/returns/endless'));
     await until(() => reading.bytesRead > 0);
     writing.write(head('POST /api/returns', 'content-type: application/json', 'content-length: 2') + '{');
-    await once(upstream, 'request');
+    await once(server, 'request');
     const closed = app.close();
     await until(() => !server.listening);
     writing.write('}');
@@ -298,7 +311,7 @@ describe('raw requests', () => {
     expect(await answers).toEqual(['', expect.stringContaining('}\r\n0\r\n'), expect.stringMatching(/200 OK[^]*connection: close/)]);
   });
 
-  test('what waits for a connection is not sent once its reader has left, and waits only so long', async () => {
+  test('of what waits for a connection only a whole write is sent once its client has left, and it waits only so long', async () => {
     const narrow = Object.assign(new GatewayConfig(), config, { GATEWAY_UPSTREAM_CONNECTIONS: 1, GATEWAY_UPSTREAM_TIMEOUT_SECONDS: 1 });
     const app = await createService(gatewayOptions(narrow));
     await app.listen(0, '127.0.0.1');
@@ -309,11 +322,17 @@ describe('raw requests', () => {
       return socket;
     };
     const json = ['content-type: application/json', 'content-length: 2'];
+    const warnings: unknown[] = [];
+    app.useLogger({ log: () => undefined, warn: (said: unknown) => warnings.push(said), error: () => undefined });
     try {
       ask('GET /api/returns/imports/never').resume();
       const [, held] = (await once(upstream, 'request')) as [unknown, ServerResponse];
       expect(statuses(await text(ask('POST /api/returns/late', json, '{}')))).toEqual([503]);
-      for (const begin of [() => ask('GET /api/returns/left'), () => ask('POST /api/returns/half', json, '{')]) {
+      for (const begin of [
+        () => ask('GET /api/returns/left'),
+        () => ask('POST /api/returns/half', json, '{'),
+        () => ask('POST /api/returns/stop', json, '{}'),
+      ]) {
         const leaving = begin();
         const [{ socket }] = (await once(server, 'request')) as [IncomingMessage];
         leaving.destroy();
@@ -321,7 +340,12 @@ describe('raw requests', () => {
       }
       held.end();
       expect(statuses(await text(ask('GET /api/returns/next')))).toEqual([200]);
-      expect(reached.map(({ line }) => line)).toEqual(['GET /api/returns/imports/never', 'GET /api/returns/next']);
+      expect(reached.map(({ line, body }) => line + body)).toEqual([
+        'GET /api/returns/imports/never',
+        'POST /api/returns/stop{}',
+        'GET /api/returns/next',
+      ]);
+      expect(warnings).not.toContainEqual(expect.objectContaining({ service: 'intake' }));
     } finally {
       await app.close();
     }

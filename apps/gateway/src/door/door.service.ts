@@ -55,7 +55,7 @@ export class Door {
   }
 
   /**
-   * Checks token or session before anything of the body is read; sets `request.caller`. A whole authority may have one address: what
+   * Checks token or session before anything of the body is passed on; sets `request.caller`. A whole authority may have one address: what
    * was refused from there shuts out nobody whose own token is good.
    */
   async admit(request: FastifyRequest): Promise<void> {

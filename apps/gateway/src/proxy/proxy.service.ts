@@ -23,18 +23,22 @@ import { forwardedRequestHeaders, forwardedResponseHeaders } from './forwarded-h
 import { brokenLinkPage, laterPage, tooLargePage, withoutMarks } from './letter-links.js';
 import { BODY_LIMIT, METHODS, ROUTES } from './routes.js';
 import type { ProxyRoute } from './routes.js';
+import { readIfSmall } from './small-body.js';
 import { BODY_TIMEOUT_MS, STRANGERS, Upstreams } from './upstreams.client.js';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
     limitBytes?: number;
   }
+  interface FastifyRequest {
+    smallBody?: ReturnType<typeof readIfSmall>;
+  }
 }
 
 /** No escapes, no dot segments, no doubled slashes: gateway and service cannot read one path in two ways. */
 const PLAIN_PATH = /^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._~:@!$'()*+,=-]+)+\/?$/;
 
-/** Passes requests on to the services. Bodies and answers stream through; nothing is parsed. */
+/** Passes requests on to the services. Answers and large bodies stream through; nothing is parsed. */
 @Injectable()
 export class Proxy {
   private readonly logger = new Logger('Proxy');
@@ -56,6 +60,7 @@ export class Proxy {
           ...(route.isOpen === true ? { errorHandler: answerVisitor } : {}),
           onRequest: async (request, reply) => {
             refuseAmbiguousPath(request);
+            request.smallBody = readIfSmall(request.raw, request.headers['content-length']);
             await (route.isOpen === true ? this.door.seat(request, reply) : this.door.admit(request));
           },
           handler: (request, reply) => this.forward(route, request, reply),
@@ -65,7 +70,8 @@ export class Proxy {
   }
 
   private async forward(route: ProxyRoute, request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> {
-    const body = request.body instanceof Readable ? request.body : undefined;
+    const body = request.body instanceof Readable ? await (request.smallBody ?? request.body) : undefined;
+    if (body === null) throw new Problem('unreadable-body', 400, 'The body ended before it was complete.');
     const answer = await this.ask(route.to, request, {
       path: route.isOpen === true ? withoutMarks(request.url) : request.url,
       method: request.method,
@@ -97,7 +103,7 @@ export class Proxy {
     asker: FastifyRequest,
     options: Dispatcher.RequestOptions,
   ): Promise<Dispatcher.ResponseData> {
-    const { socket, raw, caller } = asker;
+    const { socket, caller } = asker;
     try {
       return await this.upstreams.request(
         service,
@@ -107,7 +113,7 @@ export class Proxy {
       );
     } catch (error) {
       if (error instanceof Problem) throw error;
-      const isBrokenOff = socket.destroyed && !raw.complete;
+      const isBrokenOff = socket.destroyed && options.body instanceof Readable && !options.body.readableEnded;
       if (!isBrokenOff) this.logger.warn({ err: error, service }, 'a service did not answer');
       throw problemOfUpstream(error, service);
     }
@@ -122,7 +128,7 @@ function endWhenUnread({ raw }: FastifyReply): void {
   raw.prependOnceListener('finish', () => socket?.setTimeout(0));
 }
 
-/** The gateway reads no body: it counts one whose length nobody declared, and passes it on. */
+/** The gateway parses no body: it counts one whose length nobody declared, and passes it on. */
 function passBodiesOn(fastify: FastifyInstance): void {
   fastify.removeAllContentTypeParsers();
   fastify.addContentTypeParser('*', (request, payload, done) => {
