@@ -29,6 +29,8 @@ export class HostileIssuer {
   away: readonly string[] = [];
   /** The one that serves, once; undefined = it gives none. */
   refreshToken: string | undefined;
+  /** With which tokens were last asked for. */
+  clientSecret: string | null = null;
   private constructor(
     private readonly server: Server,
     readonly address: string,
@@ -60,6 +62,7 @@ export class HostileIssuer {
   private async answer(url: string, form: URLSearchParams): Promise<object> {
     if (url === '/jwks') return { keys: [{ ...this.jwk, kid: this.kid }] };
     if (url === '/token') {
+      this.clientSecret = form.get('client_secret');
       if (form.has('refresh_token')) {
         if (form.get('refresh_token') !== this.refreshToken) return { error: 'invalid_grant' };
         this.refreshToken += '+';

@@ -1,4 +1,8 @@
 import { Browser } from '@safeguard/testing';
+import { randomUUID } from 'node:crypto';
+import { rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { HostileIssuer } from '../../test/hostile-issuer.js';
 import type { Lie } from '../../test/hostile-issuer.js';
 import { SignInWorld } from '../../test/sign-in-world.js';
@@ -10,10 +14,12 @@ describe('answers of an issuer that are not what they should be', () => {
   let world: SignInWorld;
   let hostile: HostileIssuer;
   let entra: HostileIssuer;
+  const clientSecretFile = join(tmpdir(), `client-${randomUUID()}`);
 
   beforeAll(async () => {
     [hostile, entra] = await Promise.all([HostileIssuer.start(), HostileIssuer.start()]);
-    const signIn = { id: 'hostile', label: 'Hostile', clientId: 'safeguard-gateway' };
+    await writeFile(clientSecretFile, 'first');
+    const signIn = { id: 'hostile', label: 'Hostile', clientId: 'safeguard-gateway', clientSecretFile };
     const stepUp = { acrValues: ['phr'] };
     const north = { audience: 'safeguard', organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
     world = await SignInWorld.start([
@@ -23,7 +29,7 @@ describe('answers of an issuer that are not what they should be', () => {
   });
   afterAll(async () => {
     await world.stop();
-    await Promise.all([hostile.close(), entra.close()]);
+    await Promise.all([hostile.close(), entra.close(), rm(clientSecretFile)]);
   });
   beforeEach(() => {
     hostile.kid = 'own';
@@ -49,6 +55,13 @@ describe('answers of an issuer that are not what they should be', () => {
   };
   const typeOf = async (response: Response): Promise<string> =>
     `${String(response.status)} ${String(((await response.json()) as { type?: string }).type)}`;
+
+  test('a client secret that was changed counts from the next sign-in', async () => {
+    await comeBack(new Browser());
+    await writeFile(clientSecretFile, 'second');
+    await comeBack(new Browser());
+    expect(hostile.clientSecret).toBe('second');
+  });
 
   test('an honest answer begins a session', async () => {
     const browser = new Browser();

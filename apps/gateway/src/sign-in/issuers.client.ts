@@ -27,6 +27,12 @@ async function clientAuthentication({ clientSecretFile, clientKeyFile }: Browser
   return oidc.PrivateKeyJwt({ key, ...(jwk.kid === undefined ? {} : { kid: jwk.kid }) });
 }
 
+/** Reads its file at every use, so that sign-in, renewal and sign-out go over to a new secret together. */
+function currentAuthentication(signIn: BrowserSignIn): oidc.ClientAuth {
+  // eslint-disable-next-line @typescript-eslint/no-misused-promises -- typed as void, but awaited: PrivateKeyJwt is asynchronous too
+  return (...request) => clientAuthentication(signIn).then((authenticate) => authenticate(...request));
+}
+
 /** What the gateway knows of the issuers at which people sign in: openid-client, once for each, after its discovery. */
 @Injectable()
 export class SignInIssuers {
@@ -71,14 +77,16 @@ export class SignInIssuers {
   async forRenewal(issuer: SignInIssuer): Promise<oidc.Configuration> {
     const { signIn } = issuer;
     const server = (await this.configuration(issuer)).serverMetadata() as oidc.ServerMetadata;
-    const configuration = new oidc.Configuration(server, signIn.clientId, undefined, await clientAuthentication(signIn));
+    const configuration = new oidc.Configuration(server, signIn.clientId, undefined, currentAuthentication(signIn));
     configuration.timeout = TIMEOUT_S;
     for (const allow of plainHttpFor(issuer.issuer)) allow(configuration);
     return configuration;
   }
 
   private async discover({ issuer, signIn }: SignInIssuer): Promise<oidc.Configuration> {
-    return oidc.discovery(new URL(issuer), signIn.clientId, undefined, await clientAuthentication(signIn), {
+    // A file that is of no use is found before anybody is sent to the issuer.
+    await clientAuthentication(signIn);
+    return oidc.discovery(new URL(issuer), signIn.clientId, undefined, currentAuthentication(signIn), {
       timeout: TIMEOUT_S,
       execute: [...plainHttpFor(issuer), oidc.enableNonRepudiationChecks],
     });
