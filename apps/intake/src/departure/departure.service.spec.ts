@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import {
+  accountMark,
   addDays,
   ArrivalConfirmed,
   AttentionCleared,
@@ -2458,6 +2459,19 @@ describe('outside clearance', () => {
     expect(await intake.heard(intake.partner, ReturnDeparted, file)).toMatchObject({ outside: true });
     expect(await intake.count('approval', file)).toBe(0);
     expect((await depart(file)).body).toMatchObject({ type: '/problems/already-departed' });
+  });
+
+  test('her lawyer and her guardian are told of it, and nobody who was shown out', async () => {
+    const file = await intake.given();
+    const account = (name: string, role: string) => ({ userId: `https://id.example|${name}`, role });
+    const [former, told] = [account('former', 'representative'), [account('lawyer', 'representative'), account('greta', 'guardian')]];
+    for (const each of [former, ...told, account('cora', 'counsellor')]) await intake.act('olga.officer', file, 'access', each, {});
+    await intake.act('sara.senior', file, 'access/end', former, {});
+    await intake.act('olga.officer', file, 'departure-outside', OUTSIDE, {});
+    expect((await intake.alert('AL-16', file))['audience']).toEqual([
+      ...[{ role: 'monitor' }, { role: 'authority-head', organisation: 'authority-north' }, { role: 'operator' }],
+      ...told.map((each) => ({ role: each.role, account: accountMark(each) })),
+    ]);
   });
 
   test('an ended case is opened again by it', async () => {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, ReturnDeparted } from '@safeguard/contracts';
+import { messageOf, ReturnDeparted, REMOVAL_ALERT } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
@@ -18,6 +18,7 @@ import { journeyTooLong } from '../journey/journey-length.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
+import { audienceOf } from '../planned-return/state-change.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
 import { departureObstacles, isStranded, isWaitedFor, leavesChildUnassessed } from './departure-obstacles.js';
@@ -273,8 +274,10 @@ export class DepartureService {
 /** Whoever has promised to meet her waits for another day, and is not among those whom AL-16 is for. */
 function removalAlerts(standing: CaseStanding, subject: string, at: Date): object[] {
   const toPartners = raised('AL-27', standing, { at, subject, severity: 'critical', reasons: ['left-unplanned'] });
+  const { code, reason, invited } = REMOVAL_ALERT;
+  const audience = [...audienceOf(code, standing), ...invited.map((role) => ({ role }))];
   return [
-    raised('AL-16', standing, { at, subject, reasons: ['departed-outside'] }),
+    raised(code, standing, { at, subject, audience, reasons: [reason] }),
     ...(standing.partnerOrganisations.length > 0 ? [toPartners] : []),
   ];
 }

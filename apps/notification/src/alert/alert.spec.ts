@@ -629,6 +629,34 @@ test('identifiers come last in an audience: however many are let in, they crowd 
   ]);
 });
 
+test.each(['representative', 'guardian'])('of AL-16 a %s has the removals, for as long as she is let in', async (role) => {
+  const caseRef = newId();
+  const entry = (sub: string) => ({ role, account: service.markOf(sub) });
+  const raised = (key: string) =>
+    ['departed-outside', 'joined-after-departure'].map((reason, index) => {
+      const audience = [{ role: 'monitor' }, ...(index === 0 ? [entry('former')] : [])];
+      return attention({ caseRef, code: 'AL-16', dedupeKey: `AL-16:${key}:${reason}`, reasons: [reason], audience });
+    });
+  const changed = messageOf(ReturnInvited, { caseRef, invited: [entry('present')], at: '2027-03-01T11:00:00.000Z' });
+  await service.sendInOrder(...raised('early'), changed, ...raised('late'));
+  const seenBy = (sub: string) => alerts({ sub, organisation: 'legal-aid', roles: [role] });
+  expect(await seenBy('former')).toEqual([]);
+  expect(await seenBy('present')).toMatchObject([{ reasons: ['departed-outside'] }, { reasons: ['departed-outside'] }]);
+});
+
+test.each(['representative', 'guardian'])('AL-16 that reaches only a %s goes up at once, and she does not end it', async (role) => {
+  const hers = { sub: 'hers', organisation: 'legal-aid', roles: [role] };
+  await service.call(hers, 'post', '/api/subscriptions', { channel: 'email', address: 'hers@legal-aid.example' });
+  const audience = [{ role, account: service.markOf('hers') }];
+  await service.send(attention({ code: 'AL-16', severity: 'critical', reasons: ['departed-outside'], audience }));
+  await service.due();
+  expect(service.mail.mails.map(({ subject }) => subject)).toContain('[safeguard] AL-16');
+  const [alert] = await alerts(hers);
+  const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
+  expect((await service.call(hers, 'post', path)).body).toMatchObject({ state: 'open', escalatedTo: 'oversight-body' });
+  expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('acknowledged');
+});
+
 test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawyer takes it on', async (code) => {
   const lawyer = { sub: 'lawyer', organisation: 'legal-aid', roles: ['representative'] };
   await service.send(attention({ code, audience: [{ role: 'monitor' }, { role: 'representative', account: service.markOf('lawyer') }] }));

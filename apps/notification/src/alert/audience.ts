@@ -57,7 +57,7 @@ const MAY_BE_ABOUT: Partial<Record<AlertCode, string>> = {
 /** By code, the roles that do not count where it is asked whether anybody was reached. */
 export const TOLD_IN_VAIN: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(BEYOND_PARTNERS.map((code) => [code, [...PARTNER_ROLES, ...PARTNER_DUTIES]])),
-  ...Object.fromEntries(Object.entries(MAY_BE_ABOUT).map(([code, role]) => [code, [role]])),
+  ...Object.fromEntries(Object.entries(MAY_BE_ABOUT).map(([code, role]) => [code, code === 'AL-16' ? [role, ...INVITED_AS] : [role]])),
 };
 
 /** A liaison only passes on, and can do no more than the partner could. */
@@ -79,6 +79,8 @@ export function isOnlyTold(
   if (code === 'AL-34' && audience.some(({ account }) => account === accountMark(who))) return true;
   if (FOR_OVERSIGHT.includes(code)) return !who.roles.includes('monitor');
   if (who.roles.some((role) => role === MAY_BE_ABOUT[code])) return true;
+  // The authority that removed her chooses whom it lets in.
+  if (code === 'AL-16' && who.roles.some((role) => TOLD_BY_INVITATION.includes(role))) return !who.roles.includes('monitor');
   const isOutside = authority !== null && authority !== who.organisation;
   return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
 }

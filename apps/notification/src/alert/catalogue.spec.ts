@@ -91,7 +91,7 @@ test('docs/alerts.md lists every alert (UPDATE_DOCS=1 writes it)', async () => {
   const head = ['code', 'raised when', 'severity', 'told', 'taken on within', 'else goes up to'];
   const text = `# Alerts
 
-Every kind of alert, as \`libs/contracts\` declares it; \`npm run alerts\` writes this page. An alert says its code, the case by reference, country and time, and nothing about the person. Representatives, guardians and counsellors are told of cases that they were let into; identifiers of those, and of their own authority’s.
+Every kind of alert, as \`libs/contracts\` declares it; \`npm run alerts\` writes this page. An alert says its code, the case by reference, country and time, and nothing about the person. Representatives, guardians and counsellors are told of cases that they were let into; identifiers of those, and of their own authority’s. Where AL-16 is a removal, her representative and guardian are told too.
 
 | ${head.join(' | ')} |
 | ${head.map(() => '---').join(' | ')} |

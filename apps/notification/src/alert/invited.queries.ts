@@ -1,13 +1,18 @@
-import { ALERT_CODES, ALERTS, AttentionRaised, INVITED_AS, MOST_AUDIENCE, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { ALERT_CODES, ALERTS, AttentionRaised, INVITED_AS, MOST_AUDIENCE, REMOVAL_ALERT, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { InvitedAccount } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { AudienceEntry } from './audience.js';
 import type { ForInvited } from './newcomer.queries.js';
 
-export const FOR_INVITED: ForInvited = ALERT_CODES.flatMap((code) => {
+const BY_CODE: ForInvited = ALERT_CODES.flatMap((code) => {
   const audience: readonly string[] = ALERTS[code].audience;
   return INVITED_AS.filter((role) => audience.includes(role)).map((role) => ({ role, code, named: TOLD_BY_INVITATION.includes(role) }));
 });
+
+export const FOR_INVITED: ForInvited = [
+  ...BY_CODE,
+  ...REMOVAL_ALERT.invited.map((role) => ({ role, code: REMOVAL_ALERT.code, reason: REMOVAL_ALERT.reason, named: true })),
+];
 
 interface InvitedNow {
   readonly caseRef: string;
@@ -15,7 +20,8 @@ interface InvitedNow {
   readonly saidAt: Date;
 }
 
-const invitedFor = ({ code }: AttentionRaised): ForInvited => FOR_INVITED.filter((each) => each.code === code);
+const invitedFor = ({ code, reasons }: AttentionRaised): ForInvited =>
+  FOR_INVITED.filter((each) => each.code === code && (each.reason === undefined || reasons.includes(each.reason)));
 
 /** Identifiers are those of the case's authority and those who were let in: another State's may be of the country she was sent to. */
 function withOwnIdentifiers({ audience, authority = null }: AttentionRaised): AudienceEntry[] {

@@ -18,9 +18,9 @@ export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], no
 
 /**
  * Roles that are told by invitation, with the alerts that are for them because of it. `named`: whoever raises the alert says who is
- * invited, so only a later word changes that.
+ * invited, so only a later word changes that. `reason`: of that code, only alerts that have it.
  */
-export type ForInvited = readonly { readonly role: string; readonly code: AlertCode; readonly named: boolean }[];
+export type ForInvited = readonly { readonly role: string; readonly code: AlertCode; readonly named: boolean; readonly reason?: string }[];
 
 /**
  * Takes what was raised while somebody was invited from them when they are no more, for cases of which that was said since then. A group
@@ -78,8 +78,9 @@ export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, m
     `WITH missing AS MATERIALIZED (
        SELECT a.alert_id, a.raised_at, a.severity, i.role, i.account, i.role || '@' || i.account AS tag
        FROM invited_now n CROSS JOIN LATERAL jsonb_to_recordset(n.invited) AS i (role text, account text)
-       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text, named boolean) ON f.role = i.role
+       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text, named boolean, reason text) ON f.role = i.role
        JOIN alert a ON a.case_ref = n.case_ref AND a.code = f.code AND a.state <> 'closed' AND (a.raised_at <= n.said_at OR NOT f.named)
+         AND (f.reason IS NULL OR f.reason = ANY (a.reasons))
        WHERE n.recorded_at >= $2
          AND NOT EXISTS (SELECT FROM alert_audience x WHERE x.alert_id = a.alert_id AND x.tag = i.role || '@' || i.account)),
      -- In the order of everybody who closes alerts, and before a new row of their audience locks them in another.

@@ -24,6 +24,9 @@ export const TOLD_BY_INVITATION: readonly string[] = ['representative', 'guardia
 /** As what somebody is let into one case (domain reference 2). An identifier has the cases of her own authority besides. */
 export const INVITED_AS: readonly string[] = [...TOLD_BY_INVITATION, 'identifier'];
 
+/** Told of AL-16 besides its audience where it is a removal: they can go to court. Its other causes may be slips of the record. */
+export const REMOVAL_ALERT = { code: 'AL-16', reason: 'departed-outside', invited: ['representative', 'guardian'] } as const;
+
 /** Roles that belong to the authority of the case; all others are told wherever they are. */
 export const OF_THE_AUTHORITY: readonly string[] = ['officer', 'senior-officer', 'authority-head', 'dpo'];
 
