@@ -14,7 +14,7 @@ const TITLED = {
   'AL-10': ['site-changed', 'newly-needed'],
   'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed'],
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
-  'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
+  'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'arrival-contradicted', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['somebody-missing', 'not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed', 'untraceable'],
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],

@@ -8,10 +8,10 @@ import { Clock, FieldProblems, NotYours, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
-import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
+import { contradictionAlarm, metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
 import { arrivalDue, dueAgain, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
-import { holdCase, isLetGo, lockArrival, recordArrival, recordRefusedHandover } from './arrival.queries.js';
+import { holdCase, isLetGo, lockArrival, recordArrival, recordNobodyCame, recordRefusedHandover } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
 import { datedForRecord, isInFuture } from './report-hour.js';
@@ -88,6 +88,7 @@ export class ArrivalReportService {
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), ...found }),
       ...(arrival.warned > 0 || arrival.state === 'not-met' ? missedNoMore(caseRef, now) : []),
     ];
+    if (arrival.notMetAt !== null && new Date(dto.at) < arrival.notMetAt) messages.push(contradictionAlarm(arrival, version, now));
     if (condition === 'concern') messages.push(worryAlarm(arrival, version, now, dto.somebodyMissing));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
@@ -120,6 +121,7 @@ export class ArrivalReportService {
       dueAt: isCritical ? dueAgain(arrival, now) : criticalAt,
       warned: isCritical ? 2 : 1,
     });
+    if (reason === 'not-met') await recordNobodyCame(tx, caseRef, new Date(dto.at), now);
     if (reason === 'handover-refused') await recordRefusedHandover(tx, caseRef, new Date(dto.at), now);
     await this.outbox.add(tx, [
       ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),

@@ -23,12 +23,13 @@ export interface ArrivalRow {
   readonly warned: number;
   readonly reportedAt: Date | null;
   readonly handoverRefusedAt: Date | null;
+  readonly notMetAt: Date | null;
 }
 
 const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
   monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt",
-  handover_refused_at AS "handoverRefusedAt"`;
+  handover_refused_at AS "handoverRefusedAt", not_met_at AS "notMetAt"`;
 
 export interface Expected extends FollowedCase {
   readonly departedAt: string;
@@ -176,6 +177,11 @@ export async function recordRefusedHandover(tx: Tx, caseRef: string, at: Date, n
     caseRef,
     at < now ? at : now,
   ]);
+}
+
+/** As of a refused handover: the latest hour stands, and none ahead of `now`. */
+export async function recordNobodyCame(tx: Tx, caseRef: string, at: Date, now: Date): Promise<void> {
+  await changeOne(tx, 'UPDATE arrival SET not_met_at = greatest(not_met_at, $2) WHERE case_ref = $1', [caseRef, at < now ? at : now]);
 }
 
 /** Arrivals whose T-10 has passed; locked, some at a time, others left to other replicas. */

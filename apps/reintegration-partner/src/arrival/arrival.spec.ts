@@ -577,6 +577,22 @@ describe('no alarm is lost', () => {
     for (const { dedupeKey } of raised) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
+  test.each([
+    ['14:30', 1],
+    ['15:30', 0],
+  ])('to an arrival at %s, where nobody had come by 15:00 and that was heard at 16:00: %i left', async (hour, left) => {
+    const caseRef = await onTheWay();
+    service.clock.set('2027-03-23T16:00:00.000Z');
+    for (const at of ['2027-03-23T15:00:00Z', LANDS]) await arrive(caseRef, { condition: 'not-met', at });
+    await arrive(caseRef, { condition: 'safe', at: `2027-03-23T${hour}:00Z` });
+    expect(await stateOf(caseRef)).toBe('confirmed');
+    const standing = service
+      .left<AttentionRaised>(AttentionRaised, about(caseRef))
+      .filter(({ dedupeKey }) => service.left(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length === 0);
+    const audience = expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]);
+    expect(standing).toMatchObject(Array(left).fill({ code: 'AL-17', severity: 'critical', reasons: ['arrival-contradicted'], audience }));
+  });
+
   test('to a worry from before the removal on record, which would count as later than the refused handover', async () => {
     const caseRef = await onTheWay({ outside: true });
     await arrive(caseRef, { condition: 'safe', at: DEPARTED, handoverAccepted: false });

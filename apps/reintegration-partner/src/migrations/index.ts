@@ -77,6 +77,7 @@ import { LastChoice1781800200000 } from './1781800200000-last-choice.js';
 import { NothingUnknown1781800200001 } from './1781800200001-nothing-unknown.js';
 import { NoToVisitsStands1781900300000 } from './1781900300000-no-to-visits-stands.js';
 import { DeparturesHeard1782000200000 } from './1782000200000-departures-heard.js';
+import { NotMetAt1782000500000 } from './1782000500000-not-met-at.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -164,4 +165,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NothingUnknown1781800200001,
   NoToVisitsStands1781900300000,
   DeparturesHeard1782000200000,
+  NotMetAt1782000500000,
 ];
