@@ -269,9 +269,10 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   await mesh.advance({ days: 30 });
   await told('carla.coordinator', 'AL-18', outside);
   const visits = (await mesh.get('carla.coordinator', '/api/follow-ups')).body.items as { caseRef: string; followUpId: string }[];
-  const noMore = { contact: 'call', safety: 'safe', retrafficking: 'none', wish: 'stop' };
+  const noMore = { contact: 'call', safety: 'safe', retrafficking: 'none', wish: 'stop', action: 'more-support' };
   await post('carla.coordinator', `/api/follow-ups/${visits.find(({ caseRef }) => caseRef === outside)!.followUpId}/report`, noMore);
   await told('mona.monitor', 'AL-44', outside);
+  await told('olga.officer', 'AL-45', outside);
   await mesh.within('notification').get(AbsenceService).look();
   await told('otto.operator', 'AL-34');
 }, 300_000);

@@ -3,6 +3,8 @@ import { deadlineOf, messageTypesOf, particularsOf, tasksOf, titleOf } from './w
 test.each([
   ['AL-17', ['T-10'], 'T-10'],
   ['AL-17', ['not-met'], 'not-met'],
+  ['AL-45', ['case-conference'], 'case-conference'],
+  ['AL-45', ['more-support'], 'more-support'],
   ['AL-17', ['handover-refused'], 'handover-refused'],
   ['AL-17', ['no-lead-partner'], 'no-lead-partner'],
   ['AL-18', ['no-lead-partner'], 'AL-18'],

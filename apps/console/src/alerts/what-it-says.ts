@@ -22,6 +22,7 @@ const TITLED = {
   'AL-34': ['account-changed', 'subscriber-removed', 'contacts-removed'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
   'AL-37': ['family-untied', 'family-tied-again', 'refusal-overruled', 'refusal-retracted'],
+  'AL-45': ['case-conference', 'more-support'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 

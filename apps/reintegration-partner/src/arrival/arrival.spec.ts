@@ -1166,6 +1166,21 @@ describe('follow-ups', () => {
     });
   });
 
+  test.each([
+    [{ action: 'case-conference' }, ['AL-45']],
+    [{ action: 'more-support', safety: 'threatened' }, ['AL-19', 'AL-45']],
+    [{ action: 'none' }, []],
+  ])('what a partner asks for is told to the officer: %j raises %j', async (body, codes) => {
+    const caseRef = await arrived();
+    expect((await report((await followUps(caseRef))[0]?.id ?? '', body)).status).toBe(201);
+    await service.settled();
+    const raised = service.left<AttentionRaised>(AttentionRaised, about(caseRef));
+    expect(raised.map(({ code }) => code).sort()).toEqual(codes);
+    const audience = [{ role: 'officer', organisation: 'authority-north' }];
+    for (const each of raised.filter(({ code }) => code === 'AL-45'))
+      expect(each).toMatchObject({ severity: 'warning', reasons: [body.action], audience });
+  });
+
   test('a move to a protected place is danger, also after the last visit; a case conference goes on file', async () => {
     const [moved, discussed] = [await arrived(), await arrived()];
     await report((await followUps(discussed))[0]?.id ?? '', { action: 'case-conference' });

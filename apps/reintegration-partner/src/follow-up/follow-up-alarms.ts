@@ -1,6 +1,7 @@
 import { FollowUpOverdue, messageOf } from '@safeguard/contracts';
 import type { Audience } from '@safeguard/contracts';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import type { Findings } from './follow-up-findings.js';
 import type { FollowedCase } from './followed-case.js';
 
 interface Visit extends FollowedCase {
@@ -19,6 +20,13 @@ export const twoMissedAlarm = (of: Visit, at: Date): object => criticalAlarm(of,
 export function visitsEndedAlarm(of: Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>, at: Date): object {
   const dedupeKey = `AL-44:${of.caseRef}:${at.getTime().toString(36)}`;
   return attentionRaised({ ...of, code: 'AL-44', severity: 'high', dedupeKey, audience: [{ role: 'monitor' }], reasons: ['CN-05'] }, at);
+}
+
+/** AL-45, also beside an AL-19, which is not for officers. No later visit clears it: the officer takes it on. */
+export function askedAlerts({ followUpId, caseRef, authority, country }: Visit, { action }: Findings, at: Date): object[] {
+  if (action !== 'case-conference' && action !== 'more-support') return [];
+  const about = { caseRef, authority, country, audience: [{ role: 'officer', organisation: authority }], reasons: [action] };
+  return [attentionRaised({ ...about, code: 'AL-45', severity: 'warning', dedupeKey: `AL-45:${followUpId}` }, at)];
 }
 
 /** T-12: word for the file, AL-18, and AL-19 for the second in a row. */

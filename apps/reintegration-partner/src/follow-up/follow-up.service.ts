@@ -11,7 +11,7 @@ import { numberOf } from '../support-request/offer-view.js';
 import { attentionCleared } from '../support-request/support-messages.js';
 import { ConcernService } from './concern.service.js';
 import { reportableFrom } from './due-dates.js';
-import { adverseAlarm, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
+import { adverseAlarm, askedAlerts, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
 import { contradiction, isAdverse, tellsOfDanger, tellsOfHarm, wasNotReached } from './follow-up-findings.js';
 import { insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
 import { FollowUpPlanService } from './follow-up-plan.service.js';
@@ -128,6 +128,7 @@ export class FollowUpService {
       const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, found, at));
       const { month } = followUp;
       messages.push(
+        ...askedAlerts(followUp, dto, at),
         messageOf(FollowUpRecorded, {
           caseRef,
           version,

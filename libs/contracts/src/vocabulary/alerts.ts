@@ -340,6 +340,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'oversight-body',
   },
+  'AL-45': {
+    trigger: 'after a visit the partner asks for a case conference or more support',
+    severity: 'warning',
+    audience: ['officer'],
+    acknowledgeWithin: { workingDays: 2 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;
