@@ -151,8 +151,8 @@ export class AnswerLinkService {
   /** Nobody came; the link stays good. false: the arrival is confirmed, and a word against that is a worry. */
   private async miss(caller: Caller, caseRef: string): Promise<boolean> {
     try {
-      await this.arrivals.record(caller, caseRef, { condition: 'not-met', at: this.clock.now().toISOString() });
-      return true;
+      const { state } = await this.arrivals.record(caller, caseRef, { condition: 'not-met', at: this.clock.now().toISOString() });
+      return state !== 'confirmed';
     } catch (error) {
       if (error instanceof Problem && error.slug === 'arrival-confirmed') return false;
       throw error;

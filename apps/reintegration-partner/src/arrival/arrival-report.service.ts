@@ -14,7 +14,7 @@ import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import { holdCase, isLetGo, lockArrival, recordArrival, recordNobodyCame, recordRefusedHandover } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
-import { datedForRecord, isInFuture } from './report-hour.js';
+import { datedForRecord, isContradicted, isInFuture } from './report-hour.js';
 
 /** Takes the partner's word that somebody came, or did not. */
 @Injectable()
@@ -44,6 +44,8 @@ export class ArrivalReportService {
         return this.hearWorry(tx, caller, caseRef, said, new NotYours('There is no arrival that you were asked to await.'));
       }
       const dto = withHandover(arrival, datedForRecord(arrival, said, now));
+      if (dto.condition === 'not-met' && isContradicted(arrival.arrivedAt, new Date(dto.at)))
+        return this.contradict(tx, caller, arrival, dto, now);
       const refusal = arrivalRefusal(arrival, caller, dto, now);
       if (refusal !== null) return this.hearWorry(tx, caller, caseRef, dto, refusal);
       if (arrival.state === 'called-off') return this.recordUnawaited(tx, caller, { ...arrival, partnerId }, dto, now);
@@ -88,7 +90,7 @@ export class ArrivalReportService {
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), ...found }),
       ...(arrival.warned > 0 || arrival.state === 'not-met' ? missedNoMore(caseRef, now) : []),
     ];
-    if (arrival.notMetAt !== null && new Date(dto.at) < arrival.notMetAt) messages.push(contradictionAlarm(arrival, version, now));
+    if (isContradicted(new Date(dto.at), arrival.notMetAt)) messages.push(contradictionAlarm(arrival, version, now));
     if (condition === 'concern') messages.push(worryAlarm(arrival, version, now, dto.somebodyMissing));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
@@ -129,6 +131,14 @@ export class ArrivalReportService {
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };
+  }
+
+  /** The alarm must not hang on which of two reports found a network first. */
+  private async contradict(tx: Tx, caller: Caller, arrival: ArrivalRow, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
+    const { caseRef, version } = arrival;
+    await this.outbox.add(tx, [contradictionAlarm(arrival, version, now)]);
+    await this.audit(tx, caller, caseRef, dto, now);
+    return { caseRef, state: 'confirmed', condition: dto.condition, at: dto.at, followUps: [] };
   }
 
   /** Authority or partner is wrong about where she is. No arrival goes on record; she and her family are halted until it is known which. */

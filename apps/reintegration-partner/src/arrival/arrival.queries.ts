@@ -24,12 +24,13 @@ export interface ArrivalRow {
   readonly reportedAt: Date | null;
   readonly handoverRefusedAt: Date | null;
   readonly notMetAt: Date | null;
+  readonly arrivedAt: Date | null;
 }
 
 const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
   monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt",
-  handover_refused_at AS "handoverRefusedAt", not_met_at AS "notMetAt"`;
+  handover_refused_at AS "handoverRefusedAt", not_met_at AS "notMetAt", arrived_at AS "arrivedAt"`;
 
 export interface Expected extends FollowedCase {
   readonly departedAt: string;
@@ -187,7 +188,9 @@ export async function recordNobodyCame(tx: Tx, caseRef: string, at: Date, now: D
 /** Arrivals whose T-10 has passed; locked, some at a time, others left to other replicas. */
 export function takeDueArrivals(tx: Tx, at: Date, { limit, except }: Portion): Promise<ArrivalRow[]> {
   return tx.query<ArrivalRow[]>(
-    `SELECT ${COLUMNS} FROM arrival WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
+    `SELECT ${COLUMNS} FROM arrival a WHERE due_at <= $1 AND case_ref <> ALL ($3)
+       AND EXISTS (SELECT FROM support_case c WHERE c.case_ref = a.case_ref FOR KEY SHARE SKIP LOCKED) -- see holdCase
+     ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
     [at, limit, except],
   );
 }

@@ -578,13 +578,16 @@ describe('no alarm is lost', () => {
   });
 
   test.each([
-    ['14:30', 1],
-    ['15:30', 0],
-  ])('to an arrival at %s, where nobody had come by 15:00 and that was heard at 16:00: %i left', async (hour, left) => {
+    ['14:30', 'before', 1],
+    ['14:30', 'after', 1],
+    ['15:00', 'before', 0],
+    ['15:30', 'after', 0],
+  ])('to an arrival at %s, where nobody had come by 15:00 and that was heard %s it: %i left', async (hour, heard, left) => {
     const caseRef = await onTheWay();
     service.clock.set('2027-03-23T16:00:00.000Z');
-    for (const at of ['2027-03-23T15:00:00Z', LANDS]) await arrive(caseRef, { condition: 'not-met', at });
-    await arrive(caseRef, { condition: 'safe', at: `2027-03-23T${hour}:00Z` });
+    const missed = ['2027-03-23T15:00:20Z', LANDS].map((at) => ({ condition: 'not-met', at }));
+    const met = { condition: 'safe', at: `2027-03-23T${hour}:00Z` };
+    for (const report of heard === 'before' ? [...missed, met] : [met, ...missed]) await arrive(caseRef, report);
     expect(await stateOf(caseRef)).toBe('confirmed');
     const standing = service
       .left<AttentionRaised>(AttentionRaised, about(caseRef))
@@ -2177,6 +2180,17 @@ describe('at the same moment', () => {
     expect(await declinedVisits()).toEqual([{ declined: false }]);
   });
 
+  test('her yes to visits after a journey that was called off outlasts the upgrade', async () => {
+    const [caseRef, migration] = [newId(), new DeparturesHeard1782000200000()];
+    await hear(caseRef, 'declined-1 left-1');
+    await service.asSystem((tx) => service.app.get(ReturnEventService).follow(tx, [said(caseRef, 9)], 'open'));
+    await hear(caseRef, 'accepted-4');
+    await migration.down(service.db as never);
+    await service.rows('UPDATE support_case SET choice_at = NULL');
+    await migration.up(service.db as never);
+    expect(await service.rows('SELECT choice_declined FROM support_case')).toEqual([{ choice_declined: false }]);
+  });
+
   async function firstVisit(): Promise<{ caseRef: string; id: string }> {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);
@@ -2225,6 +2239,21 @@ describe('at the same moment', () => {
       return begun;
     });
     expect((await answer).status).toBe(201);
+  });
+
+  test('lock order: T-10 leaves a case that somebody holds to its next round', async () => {
+    await onTheWay();
+    service.clock.set('2027-03-30T00:00:00.000Z');
+    const raiseDue = () => service.app.get(ArrivalService).raiseDue(new Portions());
+    const meanwhile = await service.asSystem((tx) => tx.query('SELECT FROM support_case FOR UPDATE').then(raiseDue));
+    expect([meanwhile, await raiseDue()]).toEqual([0, 1]);
+  });
+
+  test('what a partner asks for with a repeated no is told to the officer', async () => {
+    const { caseRef, id } = await firstVisit();
+    await report(id, { wish: 'stop' });
+    await report(id, { wish: 'stop', action: 'more-support' });
+    expect(await alarm(caseRef, 'AL-45')).toMatchObject({ reasons: ['more-support'] });
   });
 
   test('lock order: a partner that is replaced keeps no visit that was written meanwhile', async () => {

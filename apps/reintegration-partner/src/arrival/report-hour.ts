@@ -13,8 +13,9 @@ interface AwaitedArrival {
   readonly handoverRefusedAt: Date | null;
 }
 
+const MINUTE_MS = 60_000;
 /** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
-const CLOCK_TOLERANCE_MS = 5 * 60_000;
+const CLOCK_TOLERANCE_MS = 5 * MINUTE_MS;
 
 export const isInFuture = (at: Date, now: Date): boolean => at.getTime() > now.getTime() + CLOCK_TOLERANCE_MS;
 
@@ -32,3 +33,7 @@ export function datedForRecord<Said extends Report>(
   const isOfNow = isInFuture(at, now) ? isAlarm || state === 'called-off' : isAlarm && outside && at < departedAt;
   return isOfNow ? { ...said, at: now.toISOString() } : said;
 }
+
+/** Whether nobody had come at an hour when she is said to have been there. A typed hour has no seconds. */
+export const isContradicted = (arrivedAt: Date | null, notMetAt: Date | null): boolean =>
+  arrivedAt !== null && notMetAt !== null && notMetAt.getTime() - arrivedAt.getTime() >= MINUTE_MS;

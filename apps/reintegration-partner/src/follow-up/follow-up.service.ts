@@ -107,7 +107,10 @@ export class FollowUpService {
       const refusal = outOfTurn(planned, dto, silences, at);
       if (refusal !== null && !isUrgent) throw refusal;
       checkTold(caller, planned, dto);
-      if (refusal !== null && !isAnyLeft) return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: false });
+      if (refusal !== null && !isAnyLeft) {
+        await this.outbox.add(tx, askedAlerts(planned, dto, at));
+        return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: false });
+      }
       const reachedAt = reachedAtOf(dto, at);
       // Found after all, it counts for its month: without the twelfth, follow-up is never complete.
       const followUp =
@@ -228,6 +231,7 @@ export class FollowUpService {
       const due = await portions.take(DUE_BATCH, (portion) => dueFollowUps(tx, at, portion));
       const messages: object[] = [];
       for (const { followUpId, caseRef } of due.toSorted((a, b) => (a.caseRef < b.caseRef ? -1 : a.caseRef > b.caseRef ? 1 : 0))) {
+        await holdCaseOfFollowUp(tx, followUpId);
         const version = await nextEventVersion(tx, caseRef);
         const overdue = await markOverdue(tx, followUpId, at);
         if (overdue !== undefined) messages.push(...overdueMessages(overdue, version, at));

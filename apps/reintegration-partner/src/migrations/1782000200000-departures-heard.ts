@@ -13,6 +13,8 @@ UPDATE support_case c SET
       'revision', CASE WHEN a.monitoring_declined THEN 0 ELSE c.event_revision END)),
     -- Earlier versions kept some of them on the arrival alone.
     choice_declined = c.choice_declined OR a.monitoring_declined AND c.choice_at IS NULL
+      -- Who is back may have said yes since.
+      AND (a.state <> 'called-off' OR c.phase = 'withdrawn')
   FROM arrival a WHERE a.case_ref = c.case_ref;`);
   }
 
