@@ -179,7 +179,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
       for (const { body } of [await change(of, repeated), await typedUp(true)])
         expect(body.errors).toMatchObject([{ rule: 'consent-anew' }]);
       await agrees(of, 'guardian');
-      expect((await change(of, { evidence: [removal(today(-1))] })).status).toBe(200);
+      expect((await change(of, { evidence: [removal(today(-1)), removal()] })).status).toBe(200);
       expect(await standing()).toEqual([200, 'yes']);
       expect((await typedUp(false)).status).toBe(201);
     });

@@ -92,8 +92,9 @@ function papersSent({ file, patch }: Pick<Change, 'file' | 'patch'>) {
 /** By its date, not by its coming: an old removal that is sent again leaves the successor's yes alone (SG-42). */
 async function isAgreedByRemovedGuardian(tx: Tx, change: Change): Promise<boolean> {
   const { returnId, file } = change;
-  const sent = removalsAmong(papersSent(change), file);
-  if (sent.length === 0 && removalsAmong(file.evidence, file).length === 0) return false;
+  const daysOnFile = removalsAmong(file.evidence, file).map(({ validFrom }) => validFrom);
+  const sent = removalsAmong(papersSent(change), file).filter(({ validFrom }) => !daysOnFile.includes(validFrom));
+  if (sent.length + daysOnFile.length === 0) return false;
   const yes = await guardiansYes(tx, returnId);
   return yes !== undefined && (yes.isRemovedSince || sent.some(({ validFrom }) => validFrom >= dayOf(yes.at)));
 }
