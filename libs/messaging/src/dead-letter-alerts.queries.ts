@@ -80,9 +80,14 @@ export function openAmong(
   );
 }
 
-export async function deleteLetters(tx: Tx, deadLetterIds: readonly string[]): Promise<void> {
+/** Answers with the letters that had been sent again, and died as these. */
+export async function deleteLetters(tx: Tx, deadLetterIds: readonly string[]): Promise<string[]> {
   await tx.query('DELETE FROM dead_letter_act WHERE dead_letter_id = ANY ($1::uuid[])', [deadLetterIds]);
-  await tx.query('DELETE FROM dead_letter WHERE dead_letter_id = ANY ($1::uuid[])', [deadLetterIds]);
+  const [rows] = await tx.query<[{ headers: Record<string, unknown> }[], number]>(
+    'DELETE FROM dead_letter WHERE dead_letter_id = ANY ($1::uuid[]) RETURNING headers',
+    [deadLetterIds],
+  );
+  return rows.flatMap(({ headers }) => replayOf(headers) ?? []);
 }
 
 /** These letters need nobody any more; answers with the alerts that no other letter stands behind. */

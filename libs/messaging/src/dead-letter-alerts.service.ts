@@ -99,7 +99,8 @@ export class DeadLetterAlerts {
     for (const { deadLetterId, type, body, isReplayed } of await openAmong(tx, deadLetterIds))
       if (isReplayed || this.messaging.outlastsErasure(type, fieldsOf(body))) gone.delete(deadLetterId);
     await this.end(tx, [...gone]);
-    await deleteLetters(tx, [...gone]);
+    const replayedInVain = await deleteLetters(tx, [...gone]);
+    await this.end(tx, replayedInVain);
     return gone;
   }
 

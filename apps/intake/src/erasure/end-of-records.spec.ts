@@ -123,6 +123,21 @@ test('what may protect her family stays, and is told of, until somebody has deal
   expect(await lettersOf(file)).toBe(0);
 });
 
+test('what was sent again before the erasure, and dies again after it, leaves no alert behind', async () => {
+  const file = await closed(await registered('60-plus'));
+  await lost(file, 'risk-review.completed', `AL-33:intake:risk-review.completed:${file.caseRef}`);
+  const hers = `headers ->> 'cloudEvents:subject' = '${file.caseRef}'`;
+  await intake.outside.query(`UPDATE dead_letter SET settled_at = now(), settled_as = 'replayed', body = NULL WHERE ${hers}`);
+  await erased(file);
+  await intake.outside.query(
+    `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
+     SELECT gen_random_uuid(), gen_random_uuid(), queue, type, reason, error, 1, headers || jsonb_build_object('x-safeguard-replay-of', dead_letter_id),
+            '{}', now(), now() FROM dead_letter WHERE ${hers}`,
+  );
+  for (let minute = 0; minute < 2; minute += 1) await intake.app.get(DeadLetterAlerts).raise();
+  expect(await lettersOf(file)).toBe(0);
+});
+
 test('a message about many cases that is given up lies as one for each: to be told of, erased and sent again by itself', async () => {
   const [gone, one, two] = [await closed(await registered('60-plus')), await registered('60-plus'), await registered('60-plus')];
   await intake.countryRisk.say(renewalMessage([gone, one, two, { caseRef: randomUUID() }], intake.clock.now(), 1));
