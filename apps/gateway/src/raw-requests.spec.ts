@@ -110,7 +110,7 @@ describe('raw requests', () => {
     upstream.on('request', () => (begun += 1));
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const stalled = Array.from({ length: 16 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
-    for (const socket of stalled) socket.write(`${link}content-length: 100000\r\n\r\n{`);
+    for (const socket of stalled) socket.write(`${link}content-length: 1000\r\n\r\n{`);
     await until(() => begun === 16);
     expect(statuses(await send(head('GET /api/returns', 'connection: close'), 5_000))).toEqual([200]);
     expect(await answered()).toEqual([429]);

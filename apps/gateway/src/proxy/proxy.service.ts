@@ -60,7 +60,8 @@ export class Proxy {
           ...(route.isOpen === true ? { errorHandler: answerVisitor } : {}),
           onRequest: async (request, reply) => {
             refuseAmbiguousPath(request);
-            request.smallBody = readIfSmall(request.raw, request.headers['content-length']);
+            // A stranger who hangs up frees a seat, and could so keep any number of requests waiting.
+            if (route.isOpen !== true) request.smallBody = readIfSmall(request.raw, request.headers['content-length']);
             await (route.isOpen === true ? this.door.seat(request, reply) : this.door.admit(request));
           },
           handler: (request, reply) => this.forward(route, request, reply),
