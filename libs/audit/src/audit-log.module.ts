@@ -35,7 +35,7 @@ const KEYS = Symbol('audit log keys');
 export class AuditLogWorker extends DueTasks {
   constructor(sequencer: Sequencer, retention: EntryRetention, everyMs: number) {
     super(everyMs, [
-      { name: 'audit log', run: () => sequencer.sequenceDue() },
+      { name: 'audit log', run: () => sequencer.sequenceDue(), byAnyClock: true },
       { name: 'end of audit entries', run: atMostEvery(RETENTION_EVERY_MS, () => retention.endOldest()) },
     ]);
   }

@@ -10,7 +10,7 @@ import { SignOut } from './sign-out.service.js';
 export class SessionUpkeep extends DueTasks {
   constructor(signOut: SignOut, sessions: Sessions, pending: PendingSignIns, { GATEWAY_HEARTBEAT_SECONDS }: GatewayConfig) {
     super(GATEWAY_HEARTBEAT_SECONDS * 1_000, [
-      { name: 'streams of ended sessions', run: () => signOut.endOrphans().then(() => 0) },
+      { name: 'streams of ended sessions', run: () => signOut.endOrphans().then(() => 0), byAnyClock: true },
       { name: 'ended sessions', run: () => sessions.purge() },
       { name: 'abandoned sign-ins', run: () => pending.purge() },
     ]);

@@ -1,8 +1,7 @@
 import { Module } from '@nestjs/common';
-import { RetentionClock } from '../erasure/retention-clock.service.js';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
 import { DueService } from './due.service.js';
 import { DueWorker } from './due.worker.js';
 
-@Module({ imports: [CaseStateModule], providers: [DueService, DueWorker, RetentionClock], exports: [DueService] })
+@Module({ imports: [CaseStateModule], providers: [DueService, DueWorker], exports: [DueService] })
 export class DueModule {}

@@ -4,7 +4,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
-import { RetentionClock } from '../erasure/retention-clock.service.js';
+import { RetentionClock } from '../key-store/retention-clock.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';

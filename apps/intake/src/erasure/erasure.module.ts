@@ -4,12 +4,7 @@ import { ErasureController } from './erasure.controller.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
-import { RetentionClock } from './retention-clock.service.js';
 
-/** Needs the `KeyStore` of the application. */
-@Module({
-  imports: [CaseActModule],
-  controllers: [ErasureController],
-  providers: [ErasureRequestService, ErasureService, ErasureWorker, RetentionClock],
-})
+/** Needs `KeyStore` and `RetentionClock` of the application. */
+@Module({ imports: [CaseActModule], controllers: [ErasureController], providers: [ErasureRequestService, ErasureService, ErasureWorker] })
 export class ErasureModule {}

@@ -19,7 +19,7 @@ import {
   unlinkCase,
 } from './erasure.queries.js';
 import type { PendingErasure } from './erasure.queries.js';
-import { RetentionClock } from './retention-clock.service.js';
+import { RetentionClock } from '../key-store/retention-clock.service.js';
 import { arrivedBefore, closedBefore, CROWD, recordClosedBefore } from './retention.js';
 
 const BATCH = 100;

@@ -21,7 +21,7 @@ import { ChildAfterUntying1781500410000 } from '../migrations/1781500410000-chil
 import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
-import { RetentionClock } from './retention-clock.service.js';
+import { RetentionClock } from '../key-store/retention-clock.service.js';
 
 let intake: ActingIntake;
 let erasures: ErasureService;

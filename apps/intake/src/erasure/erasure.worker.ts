@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { HOUR_MS } from '@safeguard/contracts';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { ErasureService } from './erasure.service.js';
-import { RetentionClock } from './retention-clock.service.js';
+import { RetentionClock } from '../key-store/retention-clock.service.js';
 
 const EVERY_MS = 15_000;
 

@@ -1,8 +1,8 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
 import { HOUR_MS } from '@safeguard/contracts';
-import { Clock } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
+import { RetentionClock } from './retention-clock.service.js';
 import { keyIds, settleUnclaimed } from './key-store.queries.js';
 import { KeyStore } from './key-store.service.js';
 
@@ -21,12 +21,12 @@ export class KeyHousekeepingService {
     private readonly keys: KeyStore,
     @InjectDataSource('keys') private readonly store: DataSource,
     @InjectDataSource('worker') private readonly cases: DataSource,
-    private readonly clock: Clock,
+    private readonly clock: RetentionClock,
   ) {}
 
   /** Destroys keys that no case, person, draft or waiting file has claimed for a week: registrations that failed, drafts that are gone. Returns how many. */
   async purgeUnclaimed(): Promise<number> {
-    const now = this.clock.now();
+    const now = await this.clock.now();
     const [settled, until] = [new Date(now.getTime() - SETTLED_AFTER_MS), new Date(now.getTime() - PURGED_AFTER_MS)];
     let purged = 0;
     for (let after: string | undefined; ;) {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Global, Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { PersistenceModule } from '@safeguard/persistence';
+import { RetentionClock } from './retention-clock.service.js';
 import type { IntakeConfig } from '../intake.config.js';
 import { KeyHousekeepingService } from './key-housekeeping.service.js';
 import { KEY_WRAPPER, KeyStore } from './key-store.service.js';
@@ -52,10 +53,11 @@ export class KeyStoreModule {
         KeyStore,
         RootSecret,
         KeyHousekeepingService,
+        RetentionClock,
         RestoredKeys,
         KeyStoreWorker,
       ],
-      exports: [KeyStore, RootSecret],
+      exports: [KeyStore, RootSecret, RetentionClock],
     };
   }
 }

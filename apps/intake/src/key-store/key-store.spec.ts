@@ -12,6 +12,7 @@ import { keyWrapperOf } from './key-store.module.js';
 import { KeyStore } from './key-store.service.js';
 import type { KeyWrapper, PlainKey } from './key-wrapper.js';
 import { LocalWrapper } from './local-wrapper.js';
+import { RetentionClock } from './retention-clock.service.js';
 import { MIGRATIONS } from './migrations/index.js';
 
 const line = (): string => randomBytes(32).toString('base64');
@@ -101,7 +102,7 @@ test('rotation without a stop: old and new open side by side, and afterwards the
   await before.keep(made);
   const during = storeWith(new LocalWrapper(`${fresh}\n# the one before\n${old}`));
   expect((await during.open([made[0]!.id])).size).toBe(1);
-  const housekeeping = new KeyHousekeepingService(during, store, cases, clock);
+  const housekeeping = new KeyHousekeepingService(during, store, cases, new RetentionClock(cases, clock));
   const logged: object[] = [];
   Object.assign(housekeeping, { logger: { log: (about: object) => logged.push(about) } });
   await housekeeping.rewrap();
@@ -179,7 +180,7 @@ test('a refused token is named without the token', async () => {
 
 test('a key nobody claims is destroyed after a week, not before, and one of a case, a person, a draft or a file never', async () => {
   const keys = storeWith(new LocalWrapper(line()));
-  const housekeeping = new KeyHousekeepingService(keys, store, cases, clock);
+  const housekeeping = new KeyHousekeepingService(keys, store, cases, new RetentionClock(cases, clock));
   const [claimed, waiting, orphan, person, erased, draft] = [newKey(), newKey(), newKey(), newKey(), newKey(), newKey()];
   const start = new Date('2026-05-01T00:00:00Z');
   const after = async (hours: number): Promise<number> => {

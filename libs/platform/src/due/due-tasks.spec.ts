@@ -129,11 +129,18 @@ describe('in the course of half an hour', () => {
     let minute = 0;
     const elapsedMs = () => minute * 60_000;
     const clock = { now: () => new Date(elapsedMs() + daysAhead(minute) * 86_400_000) };
-    const waited = new Set(MINUTES);
-    const run = () => Promise.resolve(Number(waited.delete(minute)));
-    const tasks = new Tasks(0, [{ name: 'arrival', run }], new ClockWatch(clock, elapsedMs));
+    const [waited, unsigned] = [new Set(MINUTES), new Set(MINUTES)];
+    const noted = (left: Set<number>) => () => Promise.resolve(Number(left.delete(minute)));
+    const tasks = new Tasks(
+      0,
+      [
+        { name: 'arrival', run: noted(waited) },
+        { name: 'log', run: noted(unsigned), byAnyClock: true },
+      ],
+      new ClockWatch(clock, elapsedMs),
+    );
     for (minute of MINUTES) await tasks.runDue();
-    expect([...waited]).toEqual(expected);
+    expect([[...waited], [...unsigned]]).toEqual([expected, []]);
   });
 
   test('a task that hangs is stalled', () => {

@@ -7,6 +7,8 @@ import { WatchedTask } from './watched-task.js';
 export interface DueTask {
   readonly name: string;
   readonly run: (portions: Portions) => Promise<number>;
+  /** It protects, and uses up no deadline: it goes on while the clock is in doubt. */
+  readonly byAnyClock?: true;
 }
 
 /** Turns of one round at most: then there is a pause, even for a task that never ends. */
@@ -27,9 +29,12 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
   constructor(
     private readonly everyMs: number,
     tasks: readonly DueTask[],
-    private readonly clockWatch = HOST_CLOCK,
+    clockWatch = HOST_CLOCK,
   ) {
-    this.tasks = tasks.map(({ name, run }) => new WatchedTask(name, run));
+    this.tasks = tasks.map(
+      ({ name, run, byAnyClock }) =>
+        new WatchedTask(name, async (portions) => (byAnyClock === true || !clockWatch.isInDoubt() ? run(portions) : 0)),
+    );
   }
 
   onApplicationBootstrap(): Promise<void> | void {
@@ -49,7 +54,7 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
       for (const task of this.tasks) {
-        if (this.stopped || this.clockWatch.isInDoubt()) return;
+        if (this.stopped) return;
         if (performance.now() < (leftOutUntil.get(task) ?? 0)) continue;
         const portion = await task.attempt();
         if (portion === 'failed') leftOutUntil.set(task, this.everyMs === 0 ? Infinity : performance.now() + this.everyMs);
