@@ -17,7 +17,7 @@ export default {
   testSequencer: '<rootDir>/deploy/local/jest-sequencer.mjs',
   transform: {},
   runtime: '<rootDir>/deploy/local/jest-runtime.mjs',
-  setupFiles: ['reflect-metadata', '<rootDir>/deploy/local/jest-seed.mjs'],
+  setupFiles: ['reflect-metadata', '<rootDir>/deploy/local/jest-seed.mjs', '<rootDir>/deploy/local/jest-deprecations.mjs'],
   globalSetup: '<rootDir>/deploy/local/jest-global-setup.mjs',
   globalTeardown: '<rootDir>/deploy/local/jest-global-teardown.mjs',
   maxWorkers: 3, // on two cores: they often wait for database and broker

@@ -11,6 +11,7 @@ import {
   baselineEvidence,
   baselineFacts,
   baselineWindow,
+  SharedClient,
   testAuditKeyFile,
   testIssuer,
   testVhost,
@@ -18,7 +19,7 @@ import {
 } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
-import pg from 'pg';
+import type pg from 'pg';
 import request from 'supertest';
 import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
@@ -84,7 +85,7 @@ export class RunningService {
     const service = new RunningService();
     [service.database, service.vhost, service.issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
     await service.run();
-    service.db = new pg.Client({ connectionString: service.database.superUrl });
+    service.db = new SharedClient({ connectionString: service.database.superUrl });
     await service.db.connect();
     service.broker = await connect(service.vhost.url, { noDelay: true });
     const channel = await service.broker.createChannel();

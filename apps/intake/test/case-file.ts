@@ -1,8 +1,9 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import type { Residual } from '@safeguard/contracts';
 import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
+import { SharedClient } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
-import pg from 'pg';
+import type pg from 'pg';
 import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
 import { EIGHT, safeguards } from './standing.js';
 
@@ -75,7 +76,7 @@ export class Connections {
   ): Promise<pg.Client> {
     const { superUrl, ownerUrl } = this.database;
     const connectionString = role === 'super' ? superUrl : role === 'owner' ? ownerUrl : this.database.url(role);
-    const client = new pg.Client({ connectionString, options: AS_SERVICES_CONNECT.options });
+    const client: pg.Client = new SharedClient({ connectionString, options: AS_SERVICES_CONNECT.options });
     client.on('error', () => undefined);
     await client.connect();
     await client.query(

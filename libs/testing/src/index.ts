@@ -13,6 +13,7 @@ export * from './pages-read.js';
 export * from './mail-host.js';
 export * from './proxy.js';
 export * from './publishers-files.js';
+export * from './shared-client.js';
 export * from './software-authenticator.js';
 export * from './until.js';
 export * from './vhost.js';
