@@ -1,11 +1,13 @@
-import { Browser } from '@safeguard/testing';
+import { Browser, untilWaitingForLock } from '@safeguard/testing';
 import { randomUUID } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import pg from 'pg';
 import { HostileIssuer } from '../../test/hostile-issuer.js';
 import type { Lie } from '../../test/hostile-issuer.js';
 import { SignInWorld } from '../../test/sign-in-world.js';
+import { Sessions } from '../session/session.service.js';
 
 const AN_HOUR_AGO = Math.floor(Date.now() / 1_000) - 3_600;
 const A_WHILE_AGO = AN_HOUR_AGO + 2_400;
@@ -15,6 +17,7 @@ describe('answers of an issuer that are not what they should be', () => {
   let hostile: HostileIssuer;
   let entra: HostileIssuer;
   const clientSecretFile = join(tmpdir(), `client-${randomUUID()}`);
+  let outside: pg.Pool;
 
   beforeAll(async () => {
     [hostile, entra] = await Promise.all([HostileIssuer.start(), HostileIssuer.start()]);
@@ -26,8 +29,10 @@ describe('answers of an issuer that are not what they should be', () => {
       { issuer: hostile.address, ...north, signIn, stepUp },
       { issuer: entra.address, ...north, signIn: { ...signIn, id: 'entra', personClaim: 'oid' } },
     ]);
+    outside = new pg.Pool({ connectionString: world.store.database.superUrl }).on('error', () => undefined);
   });
   afterAll(async () => {
+    await outside.end();
     await world.stop();
     await Promise.all([hostile.close(), entra.close(), rm(clientSecretFile)]);
   });
@@ -239,6 +244,29 @@ describe('answers of an issuer that are not what they should be', () => {
     expect([answer.status, await statusOf(browser)]).toEqual([status, status === 302 ? 401 : 200]);
     const next = await (status === 302 ? finish(answer) : comeBack(browser));
     expect([next.status, await statusOf(browser)]).toEqual([303, 200]);
+  });
+
+  test.each([
+    ['her account', {}],
+    ['her session', { sid: 'hers' }],
+  ])('a logout of %s waits for a session that is just being written, and ends it', async (_, ended) => {
+    hostile.lie = { id: { sid: 'hers' } };
+    const [browser, holder] = [new Browser(), await outside.connect()];
+    await comeBack(new Browser()); // so that the logout has something to record too, and waits in any case
+    await holder.query('BEGIN; LOCK TABLE audit_entry IN SHARE MODE');
+    const signingIn = comeBack(browser);
+    await untilWaitingForLock(outside);
+    const loggingOut = logOut(ended);
+    await untilWaitingForLock(outside, 2);
+    holder.release(true);
+    expect([(await signingIn).status, await loggingOut, await statusOf(browser)]).toEqual([303, 200, 401]);
+  });
+
+  test('a logout is kept for an hour', async () => {
+    await outside.query(`DELETE FROM issuer_logout;
+      INSERT INTO issuer_logout VALUES ('older', now() - interval '61 minutes'), ('newer', now() - interval '55 minutes')`);
+    await world.gateway.get(Sessions).purge();
+    expect((await outside.query('SELECT name_hash FROM issuer_logout')).rows).toEqual([{ name_hash: Buffer.from('newer') }]);
   });
 
   test.each([
