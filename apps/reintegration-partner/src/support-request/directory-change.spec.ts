@@ -115,6 +115,19 @@ test('a destination stays without a partner for a case that is just being writte
   expect(await service.rows('SELECT country FROM destination_without_partner')).toEqual([{ country: 'MD' }]);
 });
 
+test('a destination that was held when its partner came is cleared at the second look', async () => {
+  await service.requested(facts());
+  await service.asSystem(async (writing) => {
+    await register(writing);
+    await service.partner('ngo-harbour');
+    await service.due();
+  });
+  expect(await service.rows('SELECT FROM destination_without_partner')).toHaveLength(1);
+  service.clock.advance({ minutes: 2 });
+  await service.due();
+  expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
+});
+
 test('where partners are wanted is known without reading the cases that do not', async () => {
   await service.db.query(
     `INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 20000)`,
