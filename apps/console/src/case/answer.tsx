@@ -41,7 +41,9 @@ function Turn({ planned }: { readonly planned: PlannedReturn }) {
   const { nameOf } = useFacts();
   const { wordingOf } = useRules();
   const causeOf = useCauses();
-  const { state, turn, yourTurn, dueOn } = planned;
+  const { turn, yourTurn, dueOn } = planned;
+  // The state knows nothing of a cooling-off, or of a no on another file.
+  const state = turn.about === 'consent' && planned.state !== 'suspended' ? 'blocked' : planned.state;
   const whose = turn.whose as 'officer';
   const [first = ''] = turn.codes;
   const names = turn.codes.map((code) => nameOf(code)).join(comma());
@@ -51,6 +53,10 @@ function Turn({ planned }: { readonly planned: PlannedReturn }) {
   // The turn of a return that is over says nothing of a halt, and the danger is not over with it.
   const isDangerUnsaid = OVER.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
   const isSignerBarred = planned.reasons.includes('separation-of-duties') && !causes.includes('separation-of-duties');
+  const step = (): string => {
+    if (turn.about === 'consent') return causeOf(turn.codes.at(-1) ?? '');
+    return turn.about === 'safeguard' ? titleOf(first) : t(`turn.${turn.about}`, { names });
+  };
   return (
     <Alert
       color={alarm === undefined && !isDangerUnsaid ? (COLOURS[state] ?? 'gray') : 'red'}
@@ -60,7 +66,7 @@ function Turn({ planned }: { readonly planned: PlannedReturn }) {
     >
       <Stack gap={4}>
         <Text>
-          <strong>{t(`terms:who.${whose}`)}:</strong> {turn.about === 'safeguard' ? titleOf(first) : t(`turn.${turn.about}`, { names })}
+          <strong>{t(`terms:who.${whose}`)}:</strong> {step()}
           {yourTurn && (
             <>
               {' '}

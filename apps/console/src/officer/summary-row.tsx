@@ -56,6 +56,7 @@ function Row({ row, words }: { readonly row: Summary; readonly words: Words }) {
         </strong>
         <span className="dimmed">{details.join(' · ')}</span>
         {open.length > 0 && <span>{inTheWay(open, words)}</span>}
+        {state === 'ready-for-decision' && row.reasons.includes('T-09') && <span>{t('worklist.cooling-off')}</span>}
         {dueOn !== null && <span>{t(whenDue(dueOn), { when: format.day(dueOn) })}</span>}
         {news !== null && news.length > 0 && (
           <Suspense>

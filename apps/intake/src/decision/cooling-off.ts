@@ -5,6 +5,9 @@ export type ConsentObstacle =
   | { readonly guard: 'case'; readonly about: readonly ['T-09'] }
   | { readonly guard: 'G-04'; readonly about: readonly ['SG-23', 'consent-anew'] };
 
+export const isCoolingOff = (consentWithdrawnAt: Date | null, now: Date): boolean =>
+  consentWithdrawnAt !== null && now < dueAt('T-09', consentWithdrawnAt);
+
 /**
  * T-09 (CETS 13): whoever took a consent back is not returned by force before a cooling-off has passed. The plan may go on as the
  * person's own wish with a new consent; as an enforced return only afterwards, as a revision of its own.
@@ -14,8 +17,7 @@ export function coolingOffObstacles(
   consentWithdrawnAt: Date | null,
   now: Date,
 ): ConsentObstacle[] {
-  if (consentWithdrawnAt === null || current?.ownWish === true) return [];
-  return now < dueAt('T-09', consentWithdrawnAt) ? [{ guard: 'case', about: ['T-09'] }] : [];
+  return current?.ownWish !== true && isCoolingOff(consentWithdrawnAt, now) ? [{ guard: 'case', about: ['T-09'] }] : [];
 }
 
 /**

@@ -219,6 +219,9 @@ describe('who and when', () => {
 });
 
 describe('T-09', () => {
+  const turnOf = async ({ caseRef }: { caseRef: string }): Promise<unknown> =>
+    (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body.turn;
+
   test('who took a consent back is not returned by force for thirty days, and then only by a revision', async () => {
     const file = await intake.given();
     await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"consentStatus": "given"}' WHERE return_id = $1`, [
@@ -230,6 +233,11 @@ describe('T-09', () => {
     await addRequest(intake.projections, file.returnId, 2, EIGHT);
     const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 });
     expect([status, codesOf(body)]).toEqual([409, ['T-09']]);
+    await intake.outside.query(`UPDATE planned_return SET state = 'ready-for-decision', state_reasons = '{}' WHERE return_id = $1`, [
+      file.returnId,
+    ]);
+    const listed = async (): Promise<unknown> => (await intake.get('olga.officer', `/api/returns?q=${file.caseRef}`)).body.items[0].reasons;
+    expect([await turnOf(file), await listed()]).toMatchObject([{ about: 'consent', codes: ['T-09'] }, ['T-09']]);
     expect((await intake.act('olga.officer', file, 'decision', REFUSE, { revision: 2 })).body).toMatchObject({ state: 'refused' });
   });
 
@@ -270,6 +278,7 @@ describe('T-09', () => {
     const back = await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-01', given: false, whose: 'person' }, {});
     expect(back.body).toMatchObject({ state: 'suspended', revision: 1 });
     expect(codesOf((await intake.act('omar.officer', file, 'reconfirmation', SECOND)).body)).toContain('T-09');
+    expect(await turnOf(file)).toMatchObject({ about: 'consent', codes: ['T-09'] });
   });
 });
 

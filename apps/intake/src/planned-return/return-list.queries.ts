@@ -11,6 +11,8 @@ export interface ListRow {
   readonly revision: number;
   readonly state: ReturnState;
   readonly reasons: readonly string[];
+  /** Asked only of an enforced return that is ready for a decision. */
+  readonly consentWithdrawnAt: Date | null;
   readonly since: Date;
   readonly dueAt: Date | null;
   readonly turnOf: string;
@@ -206,6 +208,7 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
             p.state_reasons AS reasons, p.state_since AS since, p.due_at AS "dueAt", p.turn_of AS "turnOf", p.registered_at AS "registeredAt",
             p.responsible_officer AS "responsibleOfficer", p.team,
             ${ACTS_IN_PERSON} AS "actsInPerson", ${barred} AS barred,
+            CASE WHEN p.state = 'ready-for-decision' AND v.own_wish IS NOT TRUE THEN consent_withdrawn_at(p.return_id) END AS "consentWithdrawnAt",
             v.destination_country AS "destinationCountry",
             v.destination_region AS "destinationRegion", v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest",
             (SELECT r.overall_level FROM risk_review r WHERE r.return_id = p.return_id AND r.revision = p.revision

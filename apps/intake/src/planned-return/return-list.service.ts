@@ -6,6 +6,7 @@ import type { Caller } from '@safeguard/identity';
 import { badCursor, decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { isCoolingOff } from '../decision/cooling-off.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { queryCompounds, searchCompounds } from '../identity-vault/search-words.js';
 import { narrowingOf } from './narrowing.js';
@@ -76,7 +77,7 @@ export class ReturnListService {
       if (purpose !== undefined) await this.recordSearch(tx, caller, purpose, found, page);
       else await recordList(tx, { action: 'return.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
       return {
-        items: page.map((row) => summary(row, caller)),
+        items: page.map((row) => summary(row, caller, this.clock.now())),
         next: rows.length > limit && last !== undefined ? encodeCursor(last.position) : null,
         partial: found?.partial ?? false,
       };
@@ -123,14 +124,14 @@ function reachOf({ roles, organisation, userId }: Caller): ListFilter['of'] {
   return isAllowedIn('own', roles, 'return.read') ? { organisation } : { invited: userId };
 }
 
-function summary(row: ListRow, caller: Caller): ReturnSummary {
+function summary(row: ListRow, caller: Caller, now: Date): ReturnSummary {
   const own = row.authority === caller.organisation && isShown('return.own-notes', caller.roles);
   return {
     caseRef: row.caseRef,
     authority: row.authority,
     revision: row.revision,
     state: row.state,
-    reasons: row.reasons,
+    reasons: isCoolingOff(row.consentWithdrawnAt, now) ? [...row.reasons, 'T-09'] : row.reasons,
     since: iso(row.since),
     dueOn: row.dueAt === null ? null : dayOf(row.dueAt),
     turnOf: row.turnOf,

@@ -10,6 +10,7 @@ import type { ActText } from '../act/act-text.js';
 import { marksOf } from '../act/marks.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { standingObjections } from '../clearance/clearance.js';
+import { consentObstacles } from '../decision/signing.service.js';
 import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { retractableBy } from '../retraction/retractable.service.js';
@@ -30,7 +31,7 @@ import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './re
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
 import { evidenceOfOutsider } from './taking-back.service.js';
 import { windowOf } from './travel-window.js';
-import { whoseTurn } from './whose-turn.js';
+import { consentTurn, GOING_AHEAD, whoseTurn } from './whose-turn.js';
 import { isTurnOf } from './your-turn.js';
 
 const iso = (at: Date): string => at.toISOString();
@@ -57,8 +58,11 @@ export class ReturnViewService {
       if (standing === undefined) throw notFound();
       const now = this.clock.now();
       const derived = deriveState(standing, now);
-      const turn = whoseTurn(standing, derived, now);
-      const next = { turnOf: turn.whose, ...(await whoMay(tx, found.returnId, turn.about, caller.userId)) };
+      const step = whoseTurn(standing, derived, now);
+      // Asked here and not with the standing, which every change loads: it reads her other files.
+      const [no] = GOING_AHEAD.includes(step.about) ? await consentObstacles(tx, standing, now) : [];
+      const turn = no === undefined ? step : consentTurn(step, no);
+      const next = { turnOf: turn.whose, ...(await whoMay(tx, found.returnId, step.about, caller.userId)) };
       const yourTurn = isTurnOf({ userId: caller.userId, roles: found.roles }, next);
       const haltsForOthers = await haltsBarredTo(tx, standing, caller.userId);
       const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;

@@ -2,6 +2,7 @@ import { LINKED_ROLES, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode, Standing } from '@safeguard/contracts';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { standingObjections } from '../clearance/clearance.js';
+import type { ConsentObstacle } from '../decision/cooling-off.js';
 import { nextSignature } from '../decision/next-signature.js';
 import { entitledTo } from '../decision/required-signatures.js';
 import { decisionWeight, pendingFirst } from '../decision/signature-obstacles.js';
@@ -30,6 +31,7 @@ export const TURNS = [
   'support-planned',
   'no-partner',
   'support',
+  'consent',
   'decision',
   'second-signature',
   'decision-again',
@@ -222,6 +224,18 @@ function signingTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
   return pendingFirst(standing) === null && standing.approval === null
     ? turn('decision', whose, 'Nothing stands in the way: a human decides.')
     : turn('decision-again', whose, 'What was signed before counts no more: the case is decided anew, from the first signature on.');
+}
+
+/** Turns that ask for a signature or the departure. */
+export const GOING_AHEAD: readonly TurnAbout[] = ['decision', 'decision-again', 'second-signature', 'reconfirmation', 'approved'];
+
+/** In place of one of those. It stays with whoever has it in the worklist: they can refuse, or record a new consent. */
+export function consentTurn({ whose }: Turn, { guard, about }: ConsentObstacle): Turn {
+  const sentence =
+    guard === 'case'
+      ? 'A consent was taken back: no enforced return is approved or carried out before the cooling-off has passed.'
+      : 'Somebody who travels has said no, on this file or another: it takes a consent (EV-12) of a later day.';
+  return turn('consent', whose, sentence, about);
 }
 
 /** What was missed before the hour that holds now was explained by a diversion. */

@@ -444,6 +444,7 @@ test('whoever has said no is not registered once more and returned by the old co
   await expect(approve(intake.acts, await registeredAgain({ ownWish: false }))).rejects.toThrow(/not cleared: .*T-09/);
   const willing = await registeredAgain();
   await expect(approve(intake.acts, willing)).rejects.toThrow(/not cleared: .*SG-23/);
+  expect(await view(willing)).toMatchObject({ turn: { about: 'consent', codes: ['SG-23', 'consent-anew'] } });
   const refusal = await intake.act('omar.officer', willing, 'decision', APPROVE);
   expect(refusal.body).toMatchObject({ status: 409, obstacles: [{ code: 'SG-23' }, { code: 'consent-anew' }] });
 
