@@ -42,7 +42,7 @@ export class ActingIntake {
     readonly notification: RunningNeighbour,
     readonly issuer: TestIssuer,
     private readonly vhost: TestVhost,
-    private readonly connections: Connections,
+    readonly connections: Connections,
     readonly acts: pg.Client,
     readonly projections: pg.Client,
     readonly outside: pg.Client,

@@ -10,11 +10,12 @@ import {
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
-import { addAssessment, addRequest, addReview, becomes, dayFromNow, OLGA } from '../../test/case-file.js';
+import { until, untilWaitingForLock } from '@safeguard/testing';
+import { act, addAssessment, addRequest, addReview, becomes, dayFromNow, insertApproval, OLGA, OMAR, sign } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
+import { LinksJudgeConflicts1781900200100 } from '../migrations/1781900200100-links-judge-conflicts.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -145,31 +146,89 @@ describe('one pair of eyes', () => {
       await decideAnew(file);
     });
 
-    test.each([
-      ['locks no approved return on which the person stands on one side only', true],
-      ['waits for a second signature that may be under way', false],
-    ])('%s', async (_, isApproved) => {
-      const [file, selim] = [await proposed(), await account('selim.senior')];
-      if (isApproved) await intake.act('sara.senior', file, 'second-approval', SECOND);
-      await intake.acts.query('BEGIN');
-      await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
-      const linking = intake.outside.query(`SET LOCAL lock_timeout = '${isApproved ? '5s' : '50ms'}';
-        INSERT INTO account_person (user_id, person, recorded_by, recorded_at)
-        SELECT u, 'claim:${file.returnId}', u, now() FROM unnest(ARRAY['${selim}', 'https://accounts.example|selim']) u`);
-      const [outcome] = await Promise.allSettled([linking]);
-      await intake.acts.query('ROLLBACK');
-      expect(outcome).toMatchObject(
-        isApproved ? { status: 'fulfilled' } : { reason: { message: expect.stringContaining('lock timeout') } },
+    const LINK = `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) SELECT u, 'claim:staff-9', u, now() FROM unnest($1::text[]) u`;
+    const assessed = async (): Promise<CaseFile> => {
+      const file = await intake.given();
+      await addAssessment(intake, file, ASSESSOR);
+      return file;
+    };
+    /** Answers the approval that fell. */
+    const approveAndSuspend = async (file: CaseFile): Promise<string> => {
+      await intake.act('olga.officer', file, 'decision', APPROVE);
+      const { rows } = await intake.outside.query<{ id: string }>(
+        `SELECT approval_id AS id, suspend_approval(return_id, approval_id, '{G-08}') FROM approval WHERE return_id = $1`,
+        [file.returnId],
       );
+      return rows[0]!.id;
+    };
+
+    test('neither judges nor locks a return that only one of the accounts touched', async () => {
+      const [file, selim, linker] = [await proposed(), await account('selim.senior'), await intake.connections.open('super')];
+      await intake.act('sara.senior', file, 'second-approval', SECOND);
+      await linker.query(`BEGIN; SET LOCAL track_functions = 'pl'`);
+      await linker.query(LINK, [[selim, 'https://accounts.example|selim']]);
+      const { rows } = await linker.query(`SELECT pg_stat_get_xact_function_calls('other_sides'::regproc) AS calls`);
+      const free = await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE SKIP LOCKED', [file.returnId]);
+      await linker.query('ROLLBACK');
+      expect([rows, free.rowCount]).toEqual([[{ calls: null }], 1]);
+    });
+
+    test.each(['decided', 'reconfirmed'])('waits for what is just being %s, and suspends it', async (kind) => {
+      const [file, signer, linker] = [
+        await assessed(),
+        await intake.connections.open('intake_acts', OMAR),
+        await intake.connections.open('super'),
+      ];
+      const given = kind === 'decided' ? undefined : { kind, continues: await approveAndSuspend(file), confirmedBy: OMAR };
+      await signer.query('BEGIN');
+      await insertApproval(signer, file, await (given ? act(signer, file.returnId, 'reconfirm') : sign(signer, file, OMAR)), given);
+      await signer.query(`UPDATE planned_return SET state = 'approved', announced_state = 'approved' WHERE return_id = $1`, [
+        file.returnId,
+      ]);
+      await Promise.all([
+        linker.query(LINK, [[OMAR.user, ASSESSOR]]),
+        untilWaitingForLock(intake.outside).then(() => signer.query('COMMIT')),
+      ]);
+      expect(await intake.stateOf(file)).toBe('suspended');
+    });
+
+    test('takes no signature of who is just being linked, but their refusal and the signatures of others', async () => {
+      const [file, other, linker] = [await assessed(), await assessed(), await intake.connections.open('super')];
+      const omar = await account('omar.officer');
+      await linker.query('BEGIN');
+      await linker.query(LINK, [[omar, ASSESSOR]]);
+      const answers = [
+        await intake.act('omar.officer', file, 'decision', APPROVE),
+        await intake.act('omar.officer', file, 'decision', { ...APPROVE, outcome: 'refuse' }),
+        await intake.act('olga.officer', other, 'decision', APPROVE),
+      ];
+      await linker.query('ROLLBACK');
+      expect(answers.map(({ status }) => status)).toEqual([503, 200, 200]);
+    });
+
+    test('suspends also where both accounts name their person in the same moment', async () => {
+      const [file, one, other] = [await assessed(), await intake.connections.open('super'), await intake.connections.open('super')];
+      await intake.act('omar.officer', file, 'decision', APPROVE);
+      await one.query('BEGIN');
+      await one.query(LINK, [[await account('omar.officer')]]);
+      await Promise.all([other.query(LINK, [[ASSESSOR]]), untilWaitingForLock(intake.outside).then(() => one.query('COMMIT'))]);
+      expect(await intake.stateOf(file)).toBe('suspended');
+    });
+
+    test('the upgrade suspends what an assessor re-confirmed whose accounts were linked before', async () => {
+      const [file, owner, migration] = [await assessed(), await intake.connectionOfOwner(), new LinksJudgeConflicts1781900200100()];
+      await approveAndSuspend(file);
+      await intake.act('omar.officer', file, 'reconfirmation', SECOND);
+      await migration.down(owner as never);
+      await link(await account('omar.officer'), ASSESSOR);
+      const before = await intake.stateOf(file);
+      await migration.up(owner as never);
+      expect([before, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
     });
 
     test('suspends what the assessor only re-confirmed, until another does', async () => {
-      const [file, omar] = [await intake.given(), await account('omar.officer')];
-      await addAssessment(intake, file, ASSESSOR);
-      await intake.act('olga.officer', file, 'decision', APPROVE);
-      await intake.outside.query(`SELECT suspend_approval(return_id, approval_id, '{G-08}') FROM approval WHERE return_id = $1`, [
-        file.returnId,
-      ]);
+      const [file, omar] = [await assessed(), await account('omar.officer')];
+      await approveAndSuspend(file);
       await intake.act('omar.officer', file, 'reconfirmation', SECOND);
       await link(omar, 'https://accounts.example|omar');
       expect(await intake.stateOf(file)).toBe('approved');

@@ -89,6 +89,14 @@ test.each([
   expect(await decide('selim.senior', file)).toMatchObject({ state: 'approved' });
 });
 
+test('nor there with another account, when that turns out later', async () => {
+  const [file, second] = [await registeredAnew('companion', 'companion', false), 'https://accounts.example|sara'];
+  await approve(intake.acts, file, [{ ...OLGA, user: second }]);
+  await intake.post('otto.operator', '/api/accounts/links', { accounts: [sara().user, second] });
+  await intake.outside.query('DELETE FROM account_person');
+  expect(await intake.stateOf(file)).toBe('suspended');
+});
+
 test('a finding about somebody else has freed no companion', async () => {
   expect(await decide('sara.senior', await registeredAnew('companion', 'principal', false))).toMatchObject({ state: 'approved' });
 });

@@ -301,6 +301,8 @@ import { LinksJudgeConflicts1781900200100 } from './1781900200100-links-judge-co
 import { StandingInParts1781900400000 } from './1781900400000-standing-in-parts.js';
 import { DaysPlannedOnce1781900400100 } from './1781900400100-days-planned-once.js';
 import { RetentionClock1782000100000 } from './1782000100000-retention-clock.js';
+import { LinkMeetsSignature1782000300000 } from './1782000300000-link-meets-signature.js';
+import { TouchedByBoth1782000300100 } from './1782000300100-touched-by-both.js';
 import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-removed-guardian.js';
 
 /** Intake's schema, oldest first. */
@@ -606,6 +608,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   StandingInParts1781900400000,
   DaysPlannedOnce1781900400100,
   RetentionClock1782000100000,
+  LinkMeetsSignature1782000300000,
+  TouchedByBoth1782000300100,
   YesOfARemovedGuardian1782000400000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
