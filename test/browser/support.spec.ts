@@ -400,6 +400,21 @@ describe('what decides who helps at the destination, in the console', () => {
     const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);
     expect(said).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
 
+    // The gateway's key is replaced while a report waits.
+    await page.route('**/concern', (route) => route.abort());
+    await danger.getByLabel('What has happened?').selectOption('Harmed');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await page.getByText('Not sent yet: 1').waitFor();
+    const me = await page.evaluate<object>(`fetch('/auth/me').then((answer) => answer.json())`);
+    await page.route('**/auth/me', (route) => route.fulfill({ json: { ...me, keepingKeys: [btoa('k'.repeat(32))] } }));
+    await page.reload();
+    const lost = page.getByRole('alert').filter({ hasText: 'was not sent and can no longer be opened' });
+    await lost.getByText(caseRef.slice(-8)).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await lost.getByRole('button', { name: 'Discard this report' }).click();
+    await lost.waitFor({ state: 'detached' });
+    await page.unroute('**/concern');
+
     // A device that can keep nothing sends at once, and says where it could not.
     await page.evaluate(`{
         const { put } = IDBObjectStore.prototype;
