@@ -202,6 +202,10 @@ describe('one pair of eyes', () => {
         await intake.act('omar.officer', file, 'decision', { ...APPROVE, outcome: 'refuse' }),
         await intake.act('olga.officer', other, 'decision', APPROVE),
       ];
+      // Nor does a newcomer wait.
+      await intake.outside.query(
+        `SET LOCAL lock_timeout = '5s'; INSERT INTO account_person VALUES ('new', 'claim:staff-10', 'new', now())`,
+      );
       await linker.query('ROLLBACK');
       expect(answers.map(({ status }) => status)).toEqual([503, 200, 200]);
     });

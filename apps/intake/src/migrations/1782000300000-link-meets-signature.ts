@@ -8,7 +8,9 @@ const SETTLE = 'PERFORM public.settle_signatures(';
 const LINKING: readonly Change[] = [
   [
     SETTLE,
-    `IF NOT EXISTS (SELECT FROM linked) THEN RETURN NULL; END IF;
+    `PERFORM pg_advisory_xact_lock(hashtext('linked-person'), hashtext(l.person)) FROM (SELECT DISTINCT person FROM linked ORDER BY 1) l;
+  -- The first request of somebody with one account may be a stop: it waits for no link of others.
+  IF NOT EXISTS (SELECT FROM linked l WHERE cardinality(public.accounts_of_person(l.user_id)) > 1) THEN RETURN NULL; END IF;
   -- One after the other: two at once would each see half of the person.
   PERFORM pg_advisory_xact_lock(hashtext('account_person'));
   PERFORM pg_advisory_xact_lock(${KEY})
