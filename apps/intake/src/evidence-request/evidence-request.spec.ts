@@ -179,8 +179,13 @@ describe('her own yes lets nobody ask the State of origin', () => {
       for (const { body } of [await change(of, repeated), await typedUp(true)])
         expect(body.errors).toMatchObject([{ rule: 'consent-anew' }]);
       await agrees(of, 'guardian');
-      expect((await change(of, { evidence: [removal(today(-1)), removal()] })).status).toBe(200);
+      expect(
+        (await change(of, { evidence: [removal(today(-1)), { ...removal(), issuerRole: 'child-protection-authority' }] })).status,
+      ).toBe(200);
       expect(await standing()).toEqual([200, 'yes']);
+      // A court's is another, and may be about the successor.
+      await change(of, { evidence: [removal()] });
+      expect(await standing()).toEqual([410, undefined]);
       expect((await typedUp(false)).status).toBe(201);
     });
 

@@ -36,7 +36,7 @@ BEGIN
        AND coalesce(of_person = ANY (public.persons_concerned(e)), true)
        AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)
      -- One that is sent again is the same removal.
-     GROUP BY e.valid_from HAVING (said_on, said_at) <= (e.valid_from, min(filed.recorded_at)));
+     GROUP BY e.valid_from, e.issuer_role HAVING (said_on, said_at) <= (e.valid_from, min(filed.recorded_at)));
 END $$;
 REVOKE ALL ON FUNCTION is_guardian_removed_since FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION is_guardian_removed_since TO intake_acts;`);

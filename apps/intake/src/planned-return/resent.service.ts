@@ -92,9 +92,11 @@ function papersSent({ file, patch }: Pick<Change, 'file' | 'patch'>) {
 /** By its date, not by its coming: an old removal that is sent again leaves the successor's yes alone (SG-42). */
 async function isAgreedByRemovedGuardian(tx: Tx, change: Change): Promise<boolean> {
   const { returnId, file } = change;
-  const daysOnFile = removalsAmong(file.evidence, file).map(({ validFrom }) => validFrom);
-  const sent = removalsAmong(papersSent(change), file).filter(({ validFrom }) => !daysOnFile.includes(validFrom));
-  if (sent.length + daysOnFile.length === 0) return false;
+  const onFile = removalsAmong(file.evidence, file);
+  const sent = removalsAmong(papersSent(change), file).filter(
+    (each) => !onFile.some(({ validFrom, issuerRole }) => validFrom === each.validFrom && issuerRole === each.issuerRole),
+  );
+  if (sent.length + onFile.length === 0) return false;
   const yes = await guardiansYes(tx, returnId);
   return yes !== undefined && (yes.isRemovedSince || sent.some(({ validFrom }) => validFrom >= dayOf(yes.at)));
 }
