@@ -32,6 +32,8 @@ function inTheWay(codes: readonly string[], { t, titleOf }: Words): string {
   return `${t('safeguards.title', { count: codes.length })} (${names.join(comma())})`;
 }
 
+const isCoolingOff = ({ state, reasons }: Summary): boolean => state === 'ready-for-decision' && reasons.includes('T-09');
+
 function Row({ row, words }: { readonly row: Summary; readonly words: Words }) {
   const { t, format } = words;
   const { caseRef, state, destinationCountry, travelWindow, level, dueOn, news, turnOf, yourTurn } = row;
@@ -56,7 +58,7 @@ function Row({ row, words }: { readonly row: Summary; readonly words: Words }) {
         </strong>
         <span className="dimmed">{details.join(' · ')}</span>
         {open.length > 0 && <span>{inTheWay(open, words)}</span>}
-        {state === 'ready-for-decision' && row.reasons.includes('T-09') && <span>{t('worklist.cooling-off')}</span>}
+        {isCoolingOff(row) && <span>{t('worklist.cooling-off')}</span>}
         {dueOn !== null && <span>{t(whenDue(dueOn), { when: format.day(dueOn) })}</span>}
         {news !== null && news.length > 0 && (
           <Suspense>
@@ -71,7 +73,7 @@ function Row({ row, words }: { readonly row: Summary; readonly words: Words }) {
 
 /** Two lines in a frame, and one more for each further thing that is said. */
 export const heightOf = (row: Summary): number =>
-  83 + 22 * [row.dueOn !== null, safeguardsOf(row).length > 0, (row.news?.length ?? 0) > 0].filter(Boolean).length;
+  83 + 22 * [row.dueOn !== null, safeguardsOf(row).length > 0, isCoolingOff(row), (row.news?.length ?? 0) > 0].filter(Boolean).length;
 
 export type Chosen = ReadonlyMap<string, Summary>;
 
