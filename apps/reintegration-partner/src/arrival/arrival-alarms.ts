@@ -49,11 +49,11 @@ export function missedNoMore(caseRef: string, at: Date, isStillNotMet = false): 
  * AL-17: she is said to have been met before an hour at which nobody had come. The arrival counts, so that visits are planned; but one
  * report is wrong, and the partner's word does not settle which. Nothing clears this: an officer or a monitor takes it on.
  */
-export function contradictionAlarm(arrival: Awaited, report: number, at: Date): object {
+export function contradictionAlarm(arrival: Awaited, report: number, at: Date, { callsAgain = false } = {}): object {
   const { caseRef, authority, country } = arrival;
   const about = { caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons: ['arrival-contradicted'] };
   const dedupeKey = `AL-17:${caseRef}:contradicted:${String(report)}`;
-  return attentionRaised({ ...about, code: 'AL-17', severity: 'critical', dedupeKey }, at);
+  return attentionRaised({ ...about, code: 'AL-17', severity: 'critical', dedupeKey, callsAgain }, at);
 }
 
 /** AL-19, of each `report` by itself: whoever took on the first has not heard of the next. */

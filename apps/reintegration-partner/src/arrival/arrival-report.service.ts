@@ -135,8 +135,10 @@ export class ArrivalReportService {
 
   /** The alarm must not hang on which of two reports found a network first. */
   private async contradict(tx: Tx, caller: Caller, arrival: ArrivalRow, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
-    const { caseRef, version } = arrival;
-    await this.outbox.add(tx, [contradictionAlarm(arrival, version, now)]);
+    const { caseRef, version, notMetAt } = arrival;
+    const at = new Date(dto.at);
+    await recordNobodyCame(tx, caseRef, at, now);
+    await this.outbox.add(tx, [contradictionAlarm(arrival, version, now, { callsAgain: notMetAt !== null && notMetAt < at })]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'confirmed', condition: dto.condition, at: dto.at, followUps: [] };
   }

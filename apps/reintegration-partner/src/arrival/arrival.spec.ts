@@ -596,6 +596,15 @@ describe('no alarm is lost', () => {
     expect(standing).toMatchObject(Array(left).fill({ code: 'AL-17', severity: 'critical', reasons: ['arrival-contradicted'], audience }));
   });
 
+  test('to an earlier word against the arrival: a later one calls again, a repeated one does not', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set('2027-03-23T18:00:00.000Z');
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    for (const hour of [15, 15, 17]) await arrive(caseRef, { condition: 'not-met', at: `2027-03-23T${String(hour)}:00:00Z` });
+    await service.settled();
+    expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ callsAgain }) => callsAgain)).toHaveLength(1);
+  });
+
   test('to a worry from before the removal on record, which would count as later than the refused handover', async () => {
     const caseRef = await onTheWay({ outside: true });
     await arrive(caseRef, { condition: 'safe', at: DEPARTED, handoverAccepted: false });
