@@ -447,12 +447,28 @@ describe('an invitation', () => {
     expect((await invite({ ...LAWYER, email: 'other@ngo.example' })).status).toBe(409);
   });
 
+  async function followManual(heading: string): Promise<void> {
+    const [, section = ''] = (await readFile('docs/operators.md', 'utf8')).split(heading);
+    await world.rows(/TRUNCATE[^`]+/.exec(section)?.[0] ?? '');
+  }
+
+  test('after a leak, what the manual says replaces the signing key, and passkeys and invitations go on', async () => {
+    const { device } = await world.accept(await world.link());
+    const [unused, file] = [await world.link(), join(world.issuer.folder, 'issuer.key')];
+    const [leaked] = await world.rows('SELECT key_id FROM signing_key');
+    await writeFile(file, `${randomBytes(32).toString('base64')}\n${await readFile(file, 'utf8')}`);
+    await followManual('**A signing key may have leaked.**');
+    await world.issuer.restart(world.settings);
+    expect([(await world.signInWith(device)).status, (await world.open(unused)).status]).toEqual([200, 200]);
+    expect(await world.rows('SELECT key_id FROM signing_key')).not.toContainEqual(leaked);
+  });
+
   test('after the loss of the key, what the manual says lets people in anew, and old accounts are found and ended', async () => {
     const { device } = await world.accept(await world.link());
     const old = subOf(((await world.signInWith(device)) as Tokens).access_token);
     const unused = await world.link();
     await writeFile(join(world.issuer.folder, 'issuer.key'), randomBytes(32).toString('base64'));
-    await world.rows(/TRUNCATE signing_key[^`]+/.exec(await readFile('docs/operators.md', 'utf8'))?.[0] ?? '');
+    await followManual("**The issuer's key is lost.**");
     await world.issuer.restart(world.settings);
     expect([(await world.signInWith(device)).status, (await world.open(unused)).status]).toEqual([403, 410]);
     expect((await world.signInWith((await world.accept(await world.link())).device)).status).toBe(200);
