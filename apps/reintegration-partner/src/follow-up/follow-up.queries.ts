@@ -18,12 +18,14 @@ const COLUMNS = `follow_up_id AS "followUpId", case_ref AS "caseRef", authority,
   by_liaison AS "byLiaison", position, month, due_at AS "dueAt", state`;
 
 /** Locks go case, arrival, follow-up. Else a second change of the arrival would lock the case last, by its foreign key. */
-export async function holdCaseOfFollowUp(tx: Tx, followUpId: string): Promise<string | undefined> {
+export async function holdCasesOf(tx: Tx, visits: readonly { readonly followUpId: string }[]): Promise<string[]> {
+  if (visits.length === 0) return [];
   const rows = await tx.query<{ caseRef: string }[]>(
-    'SELECT case_ref AS "caseRef" FROM follow_up JOIN support_case c USING (case_ref) WHERE follow_up_id = $1 FOR KEY SHARE OF c',
-    [followUpId],
+    `SELECT case_ref AS "caseRef" FROM support_case
+     WHERE case_ref = ANY (ARRAY(SELECT case_ref FROM follow_up WHERE follow_up_id = ANY ($1))) ORDER BY case_ref FOR KEY SHARE`,
+    [visits.map(({ followUpId }) => followUpId)],
   );
-  return rows[0]?.caseRef;
+  return rows.map(({ caseRef }) => caseRef);
 }
 
 const NEXT_VERSION = 'greatest(version, (SELECT counts_from FROM database_copy WHERE only_row)) + 1';

@@ -19,7 +19,7 @@ import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './foll
 import {
   dueFollowUps,
   findingsOf,
-  holdCaseOfFollowUp,
+  holdCasesOf,
   isLaterOneListed,
   isOvertaken,
   markOverdue,
@@ -83,7 +83,7 @@ export class FollowUpService {
     const against = contradiction(dto);
     if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
     return this.transactions.answer(caller, async (tx) => {
-      const caseRef = await asSystem(tx, () => holdCaseOfFollowUp(tx, followUpId));
+      const [caseRef] = await asSystem(tx, () => holdCasesOf(tx, [{ followUpId }]));
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });
@@ -229,9 +229,9 @@ export class FollowUpService {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const due = await portions.take(DUE_BATCH, (portion) => dueFollowUps(tx, at, portion));
+      await holdCasesOf(tx, due);
       const messages: object[] = [];
       for (const { followUpId, caseRef } of due.toSorted((a, b) => (a.caseRef < b.caseRef ? -1 : a.caseRef > b.caseRef ? 1 : 0))) {
-        await holdCaseOfFollowUp(tx, followUpId);
         const version = await nextEventVersion(tx, caseRef);
         const overdue = await markOverdue(tx, followUpId, at);
         if (overdue !== undefined) messages.push(...overdueMessages(overdue, version, at));
