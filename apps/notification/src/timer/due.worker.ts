@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
-import { HOUR_MS } from '@safeguard/contracts';
+import { HOUR_MS, MINUTE_MS } from '@safeguard/contracts';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
@@ -18,7 +18,6 @@ import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 
 /** What batches side by side did not see of each other is rare, and seen to a moment later. */
 const RECONCILE_MS = 10_000;
-const MINUTE_MS = 60_000;
 
 /** Deadlines of alerts and what waits to be told. */
 @Injectable()

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@safeguard/contracts';
 import type { ArrivalCondition } from './arrival-condition.js';
 
 interface Report {
@@ -13,7 +14,6 @@ interface AwaitedArrival {
   readonly handoverRefusedAt: Date | null;
 }
 
-const MINUTE_MS = 60_000;
 /** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
 const CLOCK_TOLERANCE_MS = 5 * MINUTE_MS;
 
