@@ -1,6 +1,7 @@
 /** The mail host of `npm start`: takes every message, sends none on, keeps each as it came (.eml) and to open in a browser (.html). */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { simpleParser } from 'mailparser';
 import { SMTPServer } from 'smtp-server';
@@ -10,27 +11,25 @@ const LARGEST_MESSAGE = 5 * 1024 * 1024;
 export async function startMailSink({ port, host = '127.0.0.1', folder, onMail = () => undefined }) {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   let count = 0;
+  const keep = async (message) => {
+    count += 1;
+    const name = join(folder, `${new Date().toISOString().replaceAll(':', '-')}-${String(count).padStart(4, '0')}`);
+    writeFileSync(`${name}.eml`, message, { mode: 0o600 });
+    const { subject = '(no subject)', html, textAsHtml = '' } = await simpleParser(message);
+    const file = `${name}.html`;
+    writeFileSync(file, html || `<meta charset="utf-8">${textAsHtml}`, { mode: 0o600 });
+    // Whom it is for stands in the mail, and in no log.
+    onMail({ file, subject });
+  };
   const server = new SMTPServer({
     authOptional: true,
     disabledCommands: ['STARTTLS', 'AUTH'],
     size: LARGEST_MESSAGE,
     onData(stream, _session, done) {
-      const chunks = [];
-      stream.on('data', (chunk) => chunks.push(chunk));
-      stream.on('error', done);
-      stream.on('end', () => {
-        count += 1;
-        const name = join(folder, `${new Date().toISOString().replaceAll(':', '-')}-${String(count).padStart(4, '0')}`);
-        const message = Buffer.concat(chunks);
-        writeFileSync(`${name}.eml`, message, { mode: 0o600 });
-        simpleParser(message).then(({ subject = '(no subject)', html, textAsHtml = '' }) => {
-          const file = `${name}.html`;
-          writeFileSync(file, html || `<meta charset="utf-8">${textAsHtml}`, { mode: 0o600 });
-          // Whom it is for stands in the mail, and in no log.
-          onMail({ file, subject });
-          done();
-        }, done);
-      });
+      // What cannot be kept, on a full disk, is refused for now, and its sender tries again.
+      buffer(stream)
+        .then(keep)
+        .then(() => done(), done);
     },
   });
   server.on('error', () => undefined); // a client that hangs up is no concern of ours

@@ -1,0 +1,18 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createTransport } from 'nodemailer';
+import { startMailSink } from './mail-sink.mjs';
+
+test('a mail that cannot be written is refused for now, and the host lives to take it later', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mail-'));
+  const { port, stop } = await startMailSink({ port: 0, folder });
+  const send = () => createTransport({ host: '127.0.0.1', port }).sendMail({ from: 'a@example.org', to: 'b@example.org', text: 'News.' });
+  rmSync(folder, { recursive: true });
+  await expect(send()).rejects.toMatchObject({ responseCode: 450 });
+  mkdirSync(folder);
+  await send();
+  expect(readdirSync(folder)).toHaveLength(2);
+  await stop();
+  rmSync(folder, { recursive: true });
+});
