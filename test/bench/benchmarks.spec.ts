@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 
-const PATIENCE_MS = 900_000;
-/** Sizes at which the figures mean nothing, and the last that each prints. */
+const PATIENCE_MS = 7_200_000;
+/** Sizes at which the figures mean nothing, and the last that each prints. The import, which is held to no time, takes all 91,043 rows. */
 const BENCHMARKS: [name: string, sizes: NodeJS.ProcessEnv, end: RegExp][] = [
   ['review', { REVIEW_CASES: '100', REVIEW_ROUNDS: '1' }, /under 100 µs a review$/],
   ['re-review', { REREVIEW_RETURNS: '1000', REREVIEW_PER_SECOND: '2' }, /of every destination: [^]*CPU, s: .*$/],
   ['suspensions', { SUSPENSIONS_CASES: '5' }, /the last after \d.*\n.*CPU, s: .*$/],
   ['alerts', { ALERTS_PER_SECOND: '5', ALERTS_SECONDS: '1', ALERTS_STREAMS: '10', ALERTS_OPEN: '20' }, /20 open streams: \d+ MB$/],
-  ['import', { IMPORT_ROWS: '40' }, /\nholds$/],
+  ['import', {}, /\nholds$/],
   ['audit', { AUDIT_LEAVES: '1000', AUDIT_SECONDS: '1', AUDIT_TURNS: '1', AUDIT_CASES: '5' }, /the lightest act: the log costs .*$/],
   ['saga', { SAGA_WARM_UP: '5', SAGA_CASES: '20', SAGA_SECONDS: '1' }, /ready at 100\/s: \d.*$/],
   ['identity', { IDENTITY_PERSONS: '1000' }, /sealed \/ clear: [\d.]+$/],
