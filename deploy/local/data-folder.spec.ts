@@ -30,6 +30,15 @@ describe('a data folder that ran with issuers and servers of yours', () => {
     expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, ')]);
   });
 
+  test('nor by a reset from there, which would delete the keys and leave the data', () => {
+    const { status, stdout } = spawnSync(process.execPath, ['deploy/local/start.mjs', '--reset', '--yes'], {
+      env: { SAFEGUARD_DATA: layout.root },
+      encoding: 'utf8',
+      timeout: 30_000, // one that starts after all would never return
+    });
+    expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, DATABASE_URL')]);
+  });
+
   test('nor by a restore on another machine', () => {
     const restored = dataLayout({ SAFEGUARD_DATA: join(layout.root, 'elsewhere') });
     makeDataFolder(restored);

@@ -1,7 +1,6 @@
 /**
  * A PostgreSQL of our own: loopback only, ended with its parent.
  */
-import { spawn } from 'node:child_process';
 import { randomBytes, createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -21,7 +20,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { claimPort, claimThisPort } from './ports.mjs';
 import { postgresPrograms } from './postgres-programs.mjs';
-import { ended, endProcess, isOurs, pause, runToEnd, stopChild, withOurLife } from './processes.mjs';
+import { ended, endProcess, isOurs, pause, runToEnd, spawnServer, stopChild } from './processes.mjs';
 
 /** People's data: every commit is on disk before it is answered. */
 const DURABLE = { fsync: 'on', synchronous_commit: 'on', full_page_writes: 'on', shared_buffers: '64MB', max_connections: '200' };
@@ -158,7 +157,7 @@ export async function startPostgres({
   const output = openSync(log, 'a', 0o600);
   if (who.uid !== undefined) chownSync(log, who.uid, who.gid);
   const args = ['-D', dataDir, '-p', String(port), ...Object.entries(options).flatMap(([name, value]) => ['-c', `${name}=${value}`])];
-  const server = spawn(...withOurLife('INT', join(programs.bin, 'postgres'), args), {
+  const server = spawnServer('INT', join(programs.bin, 'postgres'), args, {
     ...who,
     env: { ...process.env, ...programs.env, LC_ALL: 'C.UTF-8' },
     cwd: '/',

@@ -110,10 +110,16 @@ export function runToEnd(command, args, { onLine, killSignal, ...options } = {})
 }
 
 let canFollow;
+const servers = new Set();
 
-/** Linux ends such a child when we are killed (`kill -9` included); elsewhere the next start finds and ends it. */
-export function withOurLife(signal, command, args) {
+/** As `spawn`. Linux sends it `signal` when we are killed (`kill -9` included); elsewhere the next start finds and ends it. */
+export function spawnServer(signal, command, args, options) {
   canFollow ??=
     process.platform === 'linux' && (spawnSync('setpriv', ['--help'], { encoding: 'utf8' }).stdout ?? '').includes('--pdeathsig');
-  return canFollow ? ['setpriv', ['--pdeathsig', signal, '--', command, ...args]] : [command, args];
+  const server = canFollow ? spawn('setpriv', ['--pdeathsig', signal, '--', command, ...args], options) : spawn(command, args, options);
+  servers.add(server);
+  return server.once('close', () => servers.delete(server));
 }
+
+/** Also those that are still starting, which nobody else has hold of yet. */
+export const killServers = () => servers.forEach((server) => server.kill('SIGKILL'));

@@ -1,12 +1,12 @@
 /** A RabbitMQ of our own: loopback only, its own epmd, everything inside one folder, ended with its parent's stop. */
-import { execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { claimPort, claimThisPort, releasePort } from './ports.mjs';
-import { ended, endProcess, isAlive, isOurs, pause, stopChild, withOurLife } from './processes.mjs';
+import { ended, endProcess, isAlive, isOurs, pause, spawnServer, stopChild } from './processes.mjs';
 import { brokerPrograms } from './rabbitmq-packages.mjs';
 import { makeKey } from './whole-file.mjs';
 
@@ -200,9 +200,9 @@ export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'gue
   const env = environment(programs, dataDir, ports);
   const output = openSync(join(dataDir, 'log', 'start.log'), 'a');
   const options = { env, cwd: dataDir, stdio: ['ignore', output, output], detached: true }; // detached: Ctrl-C is ours to hand on
-  const epmd = spawn(...withOurLife('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1']), options);
+  const epmd = spawnServer('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1'], options);
   await writePid(dataDir, 'epmd', epmd, `-port ${ports.epmd}`);
-  const vm = spawn(...withOurLife('TERM', join(programs.sbin, 'rabbitmq-server'), []), options);
+  const vm = spawnServer('TERM', join(programs.sbin, 'rabbitmq-server'), [], options);
   await writePid(dataDir, 'vm', vm, markOf(dataDir));
   closeSync(output);
   void ended(vm).then(() => [ports.dist, ports.epmd].forEach(releasePort)); // a restart claims its own; only `amqp` is known to others

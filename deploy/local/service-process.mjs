@@ -1,11 +1,11 @@
 /** One Node program as a child: its log kept in a file and shown prefixed in our terminal, its health asked for. */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { LogFile } from './log-file.mjs';
-import { ended, pause, stopChild } from './processes.mjs';
+import { ended, endProcess, isOurs, pause, stopChild } from './processes.mjs';
 import { NODE_MEMORY_ENV } from './mesh.mjs';
 import { paint, say } from './progress.mjs';
 
@@ -36,6 +36,15 @@ export function readableLine(line) {
   }
 }
 
+const pidFileOf = (name, logs) => `${logs}/${name}.pid`;
+
+/** Ends a service of this very data folder that has outlived its supervisor. */
+export async function endLeftoverService(name, logs) {
+  const pidFile = pidFileOf(name, logs);
+  const pid = Number(await readFile(pidFile, 'utf8').catch(() => ''));
+  if (await isOurs(pid, pidFile)) await endProcess(pid);
+}
+
 let widest = 0;
 let colour = 0;
 
@@ -47,8 +56,10 @@ export function serviceProcess({ name, file, env, logs, cwd }) {
     const readable = readableLine(line);
     if (readable !== undefined) say(`${paint(tint, name.padEnd(widest))} │ ${readable}`);
   });
+  const pidFile = pidFileOf(name, logs);
   return async () => {
-    const child = spawn(process.execPath, ['--import', FOLLOW_PARENT, file], {
+    // It reads no argument: the last tells it from the same service of another data folder.
+    const child = spawn(process.execPath, ['--import', FOLLOW_PARENT, file, pidFile], {
       cwd,
       env: {
         PATH: process.env.PATH,
@@ -68,7 +79,6 @@ export function serviceProcess({ name, file, env, logs, cwd }) {
       child.once('spawn', resolve);
       child.once('error', reject);
     });
-    const pidFile = `${logs}/${name}.pid`;
     await writeFile(pidFile, `${child.pid}\n`).catch(() => undefined); // on a full disk it runs all the same, and has to be watched
     const gone = ended(child).then(() => {
       rmSync(pidFile, { force: true });

@@ -21,13 +21,14 @@ import {
 } from './data-folder.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
-import { PORTS } from './mesh.mjs';
+import { PORTS, SERVICES } from './mesh.mjs';
 import { claimPort } from './ports.mjs';
-import { abandonPrograms, pause, ProgramFailed, runToEnd } from './processes.mjs';
+import { abandonPrograms, killServers, pause, ProgramFailed, runToEnd } from './processes.mjs';
 import { paint, say, step } from './progress.mjs';
 import { endLeftoverBroker } from './rabbitmq.mjs';
 import { dataFolder, endLeftoverPostgres } from './postgres.mjs';
 import { NothingToRunOn, ownBroker, ownDatabase } from './servers.mjs';
+import { endLeftoverService } from './service-process.mjs';
 import { Undo } from './undo.mjs';
 
 const HELP = `npm start [-- options]
@@ -35,6 +36,9 @@ const HELP = `npm start [-- options]
 Environment: SAFEGUARD_DATA, DATABASE_URL, AMQP_URL, OIDC_ISSUERS, LOG_LEVEL; docs/operators.md explains them.`;
 
 const FLAGS = ['--reset', '--yes', '--help'];
+
+/** npm hands on the signal that the terminal has sent to both of us: what follows this soon is the same Ctrl-C. */
+const ECHO_MS = 1_000;
 
 class UserError extends Error {}
 
@@ -48,10 +52,11 @@ async function confirmReset(layout, { yes, databaseUrl }) {
   if (answer.trim() !== 'delete') throw new UserError('Nothing was deleted.');
 }
 
-async function reset(layout, options) {
+async function reset(layout, options, goOn) {
   await confirmReset(layout, options);
   await endLeftoverPostgres(dataFolder(layout.postgres));
   await endLeftoverBroker(layout.rabbitmq);
+  goOn();
   if (options.databaseUrl) await (await import('./provision.mjs')).dropDatabases(options.databaseUrl);
   if (options.amqpUrl) await (await import('./clear-queues.mjs')).clearQueues(options.amqpUrl);
   clearDataFolder(layout);
@@ -59,9 +64,12 @@ async function reset(layout, options) {
   say('  All data is deleted.');
 }
 
-async function prepare() {
+async function prepare(goOn) {
+  goOn();
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
+  goOn();
   if (!buildIsCurrent()) await step('Building', () => build());
+  goOn();
 }
 
 /** Database and broker, side by side, each prepared as soon as it is up; what one brought up is undone also when the other fails. */
@@ -119,17 +127,18 @@ async function run(undo, flags, goOn) {
   refuseIgnoredSettings(layout, process.env);
   makeDataFolder(layout);
   const lock = await takeLock(layout.root);
-  undo.add('The lock', async () => lock.release());
+  undo.add('The lock', async () => lock.release(), { kill: () => undefined }); // also in a hurry it goes last
+  // Before a reset too, which would delete the keys and leave what they sealed on the server that was forgotten.
+  refuseForgottenSettings(layout, process.env);
+  await Promise.all(SERVICES.map((name) => endLeftoverService(name, layout.logs)));
   const options = { yes: flags.has('--yes'), databaseUrl: process.env.DATABASE_URL, amqpUrl: process.env.AMQP_URL };
   if (flags.has('--reset')) {
-    if (options.databaseUrl || options.amqpUrl) await prepare(); // to clear servers of yours their drivers are needed
-    await reset(layout, options);
+    if (options.databaseUrl || options.amqpUrl) await prepare(goOn); // to clear servers of yours their drivers are needed
+    await reset(layout, options, goOn);
   }
-  refuseForgottenSettings(layout, process.env);
   refuseMovedFolder(layout, process.env);
   const secrets = secretsOf(layout);
-  await prepare();
-  goOn();
+  await prepare(goOn);
   const { startMesh } = await import('./start-mesh.mjs');
   const ports = await claimPorts();
   const servers = await startServers(layout, secrets, undo, goOn);
@@ -144,24 +153,25 @@ class Stopped extends Error {}
 
 /** One signal stops in order, the second at once; in the middle of a start too. */
 function stopOnSignals(undo, startUp) {
-  let signals = 0;
+  let firstAt;
   const stop = async (signal) => {
-    signals += 1;
-    if (signals === 1) {
+    if (firstAt === undefined) {
+      firstAt = performance.now();
       say(`\n${paint(33, 'Stopping')} (${signal}); once more to stop at once.`);
       abandonPrograms();
       await Promise.race([startUp().catch(() => undefined), pause(30_000)]);
       await undo.run();
       say('Stopped.');
       process.exit(signal === 'SIGINT' ? 130 : 143);
-    } else if (signals === 2) {
+    } else if (performance.now() - firstAt > ECHO_MS) {
       say('Stopping at once.');
       abandonPrograms('SIGKILL');
       undo.hurry();
+      killServers();
     }
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stop(signal));
-  return () => signals > 0;
+  return () => firstAt !== undefined;
 }
 
 async function main() {
@@ -172,6 +182,7 @@ async function main() {
     say(unknown ? `Unknown option ${unknown}\n${HELP}` : HELP);
     process.exit(unknown ? 2 : 0);
   }
+  process.once('exit', killServers);
   const undo = new Undo();
   let starting;
   const stopping = stopOnSignals(undo, () => starting);

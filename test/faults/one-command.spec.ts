@@ -1,12 +1,12 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import type { SpawnSyncReturns } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Browser, until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
-import { ended, isAlive } from '../../deploy/local/processes.mjs';
-import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { commandLine, ended, isAlive, pause } from '../../deploy/local/processes.mjs';
+import { createVhost, evaluate, startBroker } from '../../deploy/local/rabbitmq.mjs';
 import { describeDeaths } from './dies-in-the-middle.js';
 import { listenersOf } from './listeners.js';
 import { RunningSystem } from './running-system.js';
@@ -61,9 +61,9 @@ describe('npm start', () => {
   let system: RunningSystem;
   let neighbour: RunningSystem | undefined;
   const pids = (): number[] => PARTS.map((part) => system.pid(part) ?? 0);
-  const registered = async (): Promise<number> => {
-    const headers = { authorization: `Bearer ${await system.token('olga.officer')}` };
-    const response = await fetch(`${system.address}/api/returns`, { headers });
+  const registered = async (at = system): Promise<number> => {
+    const headers = { authorization: `Bearer ${await at.token('olga.officer')}` };
+    const response = await fetch(`${at.address}/api/returns`, { headers });
     return ((await response.json()) as { items: unknown[] }).items.length;
   };
 
@@ -159,8 +159,9 @@ describe('npm start', () => {
     expect(offered).toMatchObject({ paths, components });
   });
 
-  test('a second one says who runs and starts nothing', () => {
-    const second = typed('start.mjs', { SAFEGUARD_DATA: folder });
+  test.each([[[]], [['--reset', '--yes']]])('a second one says who runs, and starts and deletes nothing: %j', (args) => {
+    const second = typed('start.mjs', { SAFEGUARD_DATA: folder }, ...args);
+    expect(existsSync(join(folder, 'secrets/passwords.json'))).toBe(true);
     expect(second.status).toBe(1);
     expect(second.stdout).toContain(`running already (process ${String(system.supervisor.pid)}`);
     expect(second.stdout).toContain(system.address);
@@ -199,17 +200,48 @@ describe('npm start', () => {
     for (const path of [dataFolder(join(bare, 'data/postgres')), bare]) rmSync(path, { recursive: true, force: true });
   });
 
-  (IS_FULL ? test : leftOut)('servers of yours are used where it is told of them, and none of its own', async () => {
+  test('through npm one Ctrl-C counts once, and a signal to npm alone then ends a server that hangs in its start', async () => {
+    const early = mkdtempSync(join(tmpdir(), 'safeguard-early-'));
+    const env = { ...process.env, NODE_OPTIONS: '', DATABASE_URL: '', AMQP_URL: '', NO_COLOR: '1', SAFEGUARD_DATA: early };
+    const npm = spawn('npm', ['start'], { env, detached: true });
+    let said = '';
+    npm.stdout.on('data', (chunk) => (said += String(chunk)));
+    const noted = join(early, 'rabbitmq/vm.json');
+    const broker = Number(await until(() => existsSync(noted) && /"pid":(\d+)/.exec(readFileSync(noted, 'utf8'))?.[1]));
+    process.kill(broker, 'SIGSTOP');
+    process.kill(-Number(npm.pid), 'SIGINT');
+    await until(() => said.includes('Stopping (SIGINT)'));
+    await pause(1_100); // what follows sooner is taken for the same Ctrl-C
+    expect(said).not.toContain('Stopping at once.');
+    npm.kill('SIGTERM');
+    await until(() => said.includes('Stopped.'));
+    expect([said, await commandLine(broker)]).toEqual([expect.stringContaining('Stopping at once.'), undefined]);
+    await until(() => processesOf(early).length === 0);
+    for (const path of [dataFolder(join(early, 'postgres')), early]) rmSync(path, { recursive: true, force: true });
+  });
+
+  (IS_FULL ? test : leftOut)('servers of yours are used where it is told of them, none of its own, and --reset clears them', async () => {
     const yours = mkdtempSync(join(tmpdir(), 'safeguard-yours-'));
     const [database, broker] = await Promise.all([
       startPostgres({ dataDir: join(yours, 'postgres'), password: newPassword() }),
       startBroker({ dataDir: join(yours, 'rabbitmq') }),
     ]);
     await createVhost('yours', broker.control);
-    const guest = await RunningSystem.start({ env: { DATABASE_URL: database.url, AMQP_URL: `${broker.url}/yours` } });
+    const env = { DATABASE_URL: database.url, AMQP_URL: `${broker.url}/yours` };
+    const guest = await RunningSystem.start({ env });
     await guest.ready();
     expect(['postgres', 'rabbitmq'].filter((name) => existsSync(join(guest.folder, name)))).toEqual([]);
-    await guest.remove();
+    expect(typed('demo.mjs', { SAFEGUARD_DATA: guest.folder }).status).toBe(0);
+    await guest.stop();
+    const queues = async (): Promise<string[]> =>
+      (await evaluate(broker.control, '[erlang:phash2(Id) || {_, Id} <- ra_directory:list_registered(quorum_queues)].')).match(/\d+/g) ??
+      [];
+    const former = await queues();
+    const cleared = await RunningSystem.start({ folder: guest.folder, env, args: ['--reset', '--yes'] });
+    expect(await registered(cleared)).toBe(0);
+    expect(former).not.toEqual([]);
+    expect((await queues()).filter((queue) => former.includes(queue))).toEqual([]);
+    await cleared.remove();
     await Promise.all([database.stop(), broker.stop()]);
     for (const path of [database.dataDir, yours]) rmSync(path, { recursive: true, force: true });
   });
@@ -234,13 +266,16 @@ describe('npm start', () => {
     expect(await registered()).toBe(2);
   });
 
-  (IS_FULL ? test : leftOut)('a killed supervisor takes everything with it, and the next start goes on with the same data', async () => {
+  (IS_FULL ? test : leftOut)('a killed supervisor takes everything with it, and the next start ends what hangs', async () => {
     const before = pids();
+    const hanging = Number(system.pid('gateway'));
+    process.kill(hanging, 'SIGSTOP');
     system.supervisor.kill('SIGKILL');
     await ended(system.supervisor);
-    system = await RunningSystem.start({ folder }); // at once: what still ends is waited for
+    await until(() => before.every((pid) => pid === hanging || !isAlive(pid)));
+    system = await RunningSystem.start({ folder });
+    expect(await commandLine(hanging)).toBeUndefined();
     await system.ready();
-    await until(() => before.filter(isAlive).length === 0);
   });
 
   (IS_FULL ? test : leftOut)('npm start -- --reset --yes begins with nothing on record', async () => {
