@@ -33,6 +33,7 @@ import {
   approve,
   becomes,
   dayFromNow,
+  listPersons,
   OLGA,
   revise,
 } from '../../test/case-file.js';
@@ -156,6 +157,17 @@ const family = async (kind = 'family') => {
   ]);
   return partyId;
 };
+
+test('nobody leaves on a yes that an earlier version left when its guardian was removed', async () => {
+  const file = await givenTraveller();
+  await listPersons(intake.outside, file);
+  await intake.outside.query(`SET LOCAL session_replication_role = replica;
+    UPDATE return_revision SET facts = facts || '{"shareWithOriginAuthorities": "yes"}' WHERE return_id = '${file.returnId}';
+    INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+      SELECT return_id, gen_random_uuid(), 1, 'EV-19', 'adverse', 'shown', 'court', '${dayFromNow(2)}', act_id
+        FROM return_revision WHERE return_id = '${file.returnId}'`);
+  expect([codes((await depart(file)).body), await intake.stateOf(file)]).toEqual([['G-02'], 'suspended']);
+});
 
 const namingAnother = (name: string) => [{ ...legs(travelDay)[0], contact: { name, organisation: 'ngo-hearth', phone: '+1 555 0101' } }];
 

@@ -14,6 +14,7 @@ import { CaseFileService } from './case-file.service.js';
 import { nextRevision } from './next-revision.js';
 import type { CaseFile } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
+import { isAgreedByRemovedGuardian } from './resent.service.js';
 import { RevisionService } from './revision.service.js';
 
 const PAGE = 100;
@@ -28,6 +29,10 @@ export const forOrganisation = (organisation: string, task: 'ageing' | 'visits')
   name: 'system',
   machine: true,
 });
+
+/** An earlier version left the yes to CN-03 among the facts when its guardian was removed. Any revision takes it out. */
+const holdsFallenYes = async (tx: Tx, returnId: string, file: CaseFile): Promise<boolean> =>
+  file.facts.shareWithOriginAuthorities === 'yes' && (await isAgreedByRemovedGuardian(tx, { returnId, file, patch: NO_PATCH }));
 
 /** Derived facts change with time: a birthday, half a year after it. Each change is a revision of its own (domain reference 4.0). */
 @Injectable()
@@ -76,8 +81,7 @@ export class AgeingService implements OnModuleInit {
    * leaves: today's look may not have come this far, and at registration nobody knew that an earlier file keeps her a child.
    */
   async isUpToDate(aged: AgeingCase): Promise<boolean> {
-    const file = await this.fileOf(aged);
-    if (file === undefined || file.identities.size === 0 || !this.differs(file)) return true;
+    if (!(await this.isOutdated(aged, (file) => file.identities.size > 0 && this.differs(file)))) return true;
     await this.revise(aged);
     return false;
   }
@@ -88,8 +92,10 @@ export class AgeingService implements OnModuleInit {
     for (const organisation of new Set(page.map((each) => each.organisation))) {
       const returnIds = page.filter((each) => each.organisation === organisation).map(({ returnId }) => returnId);
       try {
-        const files = await this.transactions.run(forOrganisation(organisation, 'ageing'), (tx) => this.files.openSealed(tx, returnIds));
-        for (const [returnId, file] of files) if (!this.differs(file)) unchanged.add(returnId);
+        await this.transactions.run(forOrganisation(organisation, 'ageing'), async (tx) => {
+          for (const [returnId, file] of await this.files.openSealed(tx, returnIds))
+            if (!this.differs(file) && !(await holdsFallenYes(tx, returnId, file))) unchanged.add(returnId);
+        });
       } catch (error) {
         if (isPassing(error)) throw error;
       }
@@ -99,8 +105,7 @@ export class AgeingService implements OnModuleInit {
 
   private async ageOne(aged: AgeingCase): Promise<void> {
     try {
-      const file = await this.fileOf(aged);
-      if (file !== undefined && this.differs(file)) await this.revise(aged);
+      if (await this.isOutdated(aged, (file) => this.differs(file))) await this.revise(aged);
     } catch (error) {
       if (isPassing(error)) throw error;
       const said = 'derived facts of a case could not be brought up to date';
@@ -110,8 +115,11 @@ export class AgeingService implements OnModuleInit {
   }
 
   /** A look without a lock. */
-  private async fileOf({ returnId, organisation }: AgeingCase): Promise<CaseFile | undefined> {
-    return (await this.transactions.run(forOrganisation(organisation, 'ageing'), (tx) => this.files.open(tx, returnId)))?.file;
+  private isOutdated({ returnId, organisation }: AgeingCase, differs: (file: CaseFile) => boolean): Promise<boolean> {
+    return this.transactions.run(forOrganisation(organisation, 'ageing'), async (tx) => {
+      const file = (await this.files.open(tx, returnId))?.file;
+      return file !== undefined && (differs(file) || (await holdsFallenYes(tx, returnId, file)));
+    });
   }
 
   private differs(file: CaseFile): boolean {

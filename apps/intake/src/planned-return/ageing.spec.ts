@@ -116,6 +116,21 @@ test('a return that an earlier version judged with a paper or a transfer that do
   }
 });
 
+test('a yes that an earlier version left when its guardian was removed is taken out, and that of his successor is not', async () => {
+  const removedOn = async (day: string): Promise<string> => {
+    const caseRef = await registered('2020-06-01', { shareWithOriginAuthorities: 'yes' });
+    await intake.outside.query(`SET LOCAL session_replication_role = replica;
+      INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+        SELECT return_id, gen_random_uuid(), 1, 'EV-19', 'adverse', 'shown', 'court', '${day}', act_id
+          FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = '${caseRef}'`);
+    return caseRef;
+  };
+  const [his, successors] = [await removedOn('2026-11-04'), await removedOn('2026-02-01')];
+  expect(await on('2026-11-04', successors)).toEqual([1, '0-11', 'yes']);
+  const sql = `SELECT facts ? 'shareWithOriginAuthorities' AS agreed FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = $1`;
+  expect((await intake.outside.query(sql, [his])).rows).toEqual([{ agreed: false }]);
+});
+
 test('who leaves between the list of the day and her turn is revised no more', async () => {
   const caseRef = await registered('2010-11-05');
   const files = intake.app.get(CaseFileService);

@@ -90,7 +90,7 @@ function papersSent({ file, patch }: Pick<Change, 'file' | 'patch'>) {
 }
 
 /** By its date, not by its coming: an old removal that is sent again leaves the successor's yes alone (SG-42). */
-async function isAgreedByRemovedGuardian(tx: Tx, change: Change): Promise<boolean> {
+export async function isAgreedByRemovedGuardian(tx: Tx, change: Pick<Change, 'returnId' | 'file' | 'patch'>): Promise<boolean> {
   const { returnId, file } = change;
   const onFile = removalsAmong(file.evidence, file);
   const sent = removalsAmong(papersSent(change), file).filter(
