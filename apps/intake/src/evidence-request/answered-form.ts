@@ -24,8 +24,12 @@ function said(values: Values, name: PageField): string {
   return more.length === 0 ? only.trim() : '';
 }
 
-const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
-  asked.persons.map(({ personRef }) => personRef).filter((personRef) => values.get('person')?.includes(personRef));
+/** Where the page offers no choice, a finding is about all who were asked about; a form that was opened earlier still has one. */
+function chosenPersons(values: Values, { persons, isWithheld }: AskedRecord): string[] {
+  const all = persons.map(({ personRef }) => personRef);
+  const chosen = all.filter((personRef) => values.get('person')?.includes(personRef));
+  return isWithheld && chosen.length === 0 ? all : chosen;
+}
 
 /** No wrong month or year is this near, and whoever is asked back has to attach the file again. */
 const RECENT_DAYS = 14;

@@ -84,21 +84,37 @@ async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
   return rows[0]?.open !== false;
 }
 
+type Asked = Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { readonly askedAt?: Date };
+type Named = readonly { readonly personRef: string }[];
+
+/** Of person `n` and consent `$2`, on which the last word was `said`. */
+const STANDS = 'consent_stands(n.return_id, n.person_ref, $2)';
+const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND no_since_yes_at(n.person_ref, $2) IS NULL
+  AND NOT is_refused_elsewhere(n.return_id, n.person_ref, $2)
+  AND NOT EXISTS (SELECT FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2 AND k.at = said.at AND NOT k.given)`;
+
 /**
  * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
  * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
  * A yes to the authorities of one State is none to those of another. `askedAt`: of a request that was made already.
  */
-export async function obstacleToAsking(
+export const obstacleToAsking = (tx: Tx, asked: Asked, named: Named) => obstacleUnless(STANDS, tx, asked, named);
+
+/** Why not even a danger is heard of somebody who was asked. A yes that has fallen for want of a guardian is nobody's no. */
+export const obstacleToHearing = (tx: Tx, asked: Asked, named: Named) =>
+  obstacleUnless(`${STANDS} OR ${AWAITS_GUARDIAN}`, tx, asked, named);
+
+async function obstacleUnless(
+  agreed: string,
   tx: Tx,
-  { returnId, issuerRole, kinds, askedAt }: Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { readonly askedAt?: Date },
-  named: readonly { readonly personRef: string }[],
+  { returnId, issuerRole, kinds, askedAt }: Asked,
+  named: Named,
 ): Promise<'SG-20' | 'CN-02' | 'CN-03' | null> {
   const code = consentToAsk(issuerRole, kinds, named.length > 0);
   if (code === null) return null;
   if (code === 'CN-03' && (await isAsylumOpen(tx, returnId))) return 'SG-20';
   const rows = await tx.query<{ stands: boolean | null }[]>(
-    `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4
+    `SELECT bool_and((${agreed}) AND NOT v.facts @> $4
               AND ($2 <> 'CN-03' OR ${sameCountry('said.at', '$5')})) AS stands
        FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
       CROSS JOIN LATERAL (SELECT max(k.at) AS at FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2) said

@@ -139,6 +139,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
   const onFile = async ({ caseRef }: Registered) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
   const change = async (of: Registered, patch: object) =>
     intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, patch, { revision: (await onFile(of)).revision });
+  const namesHer = async (link: string) => (await show(link)).text.includes('patient');
 
   test('once she counts as a child, until her guardian agrees', async () => {
     const of = await registered();
@@ -146,15 +147,15 @@ describe('her own yes lets nobody ask the State of origin', () => {
     const { link } = await ask(of, asked);
     const standing = async () => {
       const { consents, facts } = await onFile(of);
-      return [(await show(link)).status, consents[0].note, facts.shareWithOriginAuthorities];
+      return [await namesHer(link), consents[0].note, facts.shareWithOriginAuthorities];
     };
     expect((await change(of, { facts: { disclosureToOrigin: 'with-consent' } })).status).toBe(200);
     await change(of, { facts: { ageInDoubt: 'yes' } });
     const repeated = await change(of, { facts: { shareWithOriginAuthorities: 'yes' } });
     expect(repeated.body.errors).toMatchObject([{ pointer: '#/facts/shareWithOriginAuthorities', rule: 'consent-anew' }]);
-    expect(await standing()).toEqual([410, 'needs-guardian', undefined]);
+    expect(await standing()).toEqual([false, 'needs-guardian', undefined]);
     await agrees(of, 'guardian');
-    expect(await standing()).toEqual([200, undefined, 'yes']);
+    expect(await standing()).toEqual([true, undefined, 'yes']);
   });
 
   describe('nor does that of a guardian who is removed', () => {
@@ -165,7 +166,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
       await change(of, { facts: { ageInDoubt: 'yes' } });
       await agrees(of, 'guardian');
       const { link } = await ask(of, asked);
-      return { of, standing: async () => [(await show(link)).status, (await onFile(of)).facts.shareWithOriginAuthorities] };
+      return { of, link, standing: async () => [await namesHer(link), (await onFile(of)).facts.shareWithOriginAuthorities] };
     }
 
     test('until his successor agrees, on the same day too', async () => {
@@ -174,7 +175,7 @@ describe('her own yes lets nobody ask the State of origin', () => {
       const typedUp = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...his, given });
       const { link } = await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
       expect((await fill(link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
-      expect(await standing()).toEqual([410, undefined]);
+      expect(await standing()).toEqual([false, undefined]);
       await intake.clock.advance({ minutes: 1 });
       for (const { body } of [await change(of, repeated), await typedUp(true)])
         expect(body.errors).toMatchObject([{ rule: 'consent-anew' }]);
@@ -182,21 +183,50 @@ describe('her own yes lets nobody ask the State of origin', () => {
       expect(
         (await change(of, { evidence: [removal(today(-1)), { ...removal(), issuerRole: 'child-protection-authority' }] })).status,
       ).toBe(200);
-      expect(await standing()).toEqual([200, 'yes']);
+      expect(await standing()).toEqual([true, 'yes']);
       // A court's is another, and may be about the successor.
       await change(of, { evidence: [removal()] });
-      expect(await standing()).toEqual([410, undefined]);
+      expect(await standing()).toEqual([false, undefined]);
       expect((await typedUp(false)).status).toBe(201);
+    });
+
+    test.each([
+      ['partner', 'CN-02'],
+      ['child-protection-authority', 'CN-03'],
+    ])('but a %s who was asked on it still reports a danger, and is shown nothing, until a no to %s', async (issuerRole, code) => {
+      const of = await registered();
+      const word = { personRef: of.personRef, code, ...SIGNED, whose: 'guardian' };
+      const says = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...word, given });
+      await change(of, { facts: { ageInDoubt: 'yes' } });
+      await says(true);
+      const [{ link, requestId }, other] = [await ask(of, { ...asked, issuerRole }), await ask(of, { ...asked, issuerRole })];
+      await change(of, { evidence: [removal()] });
+      const finding = { ...signed(of), person: [], outcome: 'adverse' };
+      for (const { text } of [await show(`${link}?lang=en`), await fill(`${link}?lang=en`, { ...finding, name: '' })]) {
+        expect(text).toContain(REQUEST_TEXTS.en.adverseOnly);
+        expect(text).not.toMatch(new RegExp(`patient|EV-04|${of.personRef}`));
+      }
+      expect(await letterOf(requestId)).toMatchObject({ wanted: false });
+      expect([(await fill(link, signed(of))).status, (await fill(link, finding)).status]).toEqual([410, 200]);
+      expect(await evidenceOf(of, 'EV-04')).toContainEqual(expect.objectContaining({ outcome: 'adverse', persons: [of.personRef] }));
+      await says(false);
+      expect((await show(other.link)).status).toBe(410);
+    });
+
+    test('nor is that State heard once she seeks asylum', async () => {
+      const { of, link } = await ward();
+      await change(of, { facts: { asylumStatus: 'pending' }, evidence: [removal()] });
+      expect((await show(link)).status).toBe(410);
     });
 
     test('also once she is an adult, until she agrees herself', async () => {
       const { of, standing } = await ward();
       expect((await change(of, { ...repeated, evidence: [removal()] })).status).toBe(200);
       await change(of, { facts: { ...repeated.facts, ageInDoubt: 'no' } });
-      expect([(await onFile(of)).facts.isChild, ...(await standing())]).toEqual(['no', 410, undefined]);
+      expect([(await onFile(of)).facts.isChild, ...(await standing())]).toEqual(['no', false, undefined]);
       await intake.clock.advance({ minutes: 1 });
       await agrees(of, 'person');
-      expect(await standing()).toEqual([200, 'yes']);
+      expect(await standing()).toEqual([true, 'yes']);
     });
 
     test('also where it was only a fact, until the removal is retracted', async () => {

@@ -19,7 +19,7 @@ import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlan } from './another-plan.js';
 import { dateToConfirm, missingFields, mistakesOf, recordOf } from './answered-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
-import { currentFacts, findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
+import { currentFacts, findRequest, noteAnswer, obstacleToAsking, obstacleToHearing, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
@@ -137,8 +137,9 @@ export class LinkedAnswerService {
       const { kinds, issuerRole, linkExpiresAt: expiresAt, caseRef } = request;
       const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
-      if ((await obstacleToAsking(tx, request, persons)) !== null) throw new LinkOver('revoked');
-      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request) };
+      const isWithheld = (await obstacleToAsking(tx, request, persons)) !== null;
+      if (isWithheld && (await obstacleToHearing(tx, request, persons)) !== null) throw new LinkOver('revoked');
+      const by = { authority: request.askingAuthority, isAdverseOnly: isWithheld || isHandedOver(request), isWithheld };
       const asked = { ...by, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed };
@@ -187,7 +188,7 @@ export class LinkedAnswerService {
 
   /** One transaction under the lock of the case: of two answers at once the second finds the link used. Says whether the file is kept. */
   private async record(
-    { link, caller, caseRef, sealed }: OpenLink,
+    { link, caller, caseRef, sealed, asked }: OpenLink,
     answered: readonly EvidenceInput[],
     file: Taken | undefined,
   ): Promise<boolean> {
@@ -199,7 +200,7 @@ export class LinkedAnswerService {
         if (request?.authority !== caller.organisation) throw new LinkOver('revoked');
         const refusal = linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
-        if (isHandedOver(request) && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
+        if (asked.isAdverseOnly && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
         if (isForAnotherPlan(answered, sealed, await currentFacts(tx, standing.returnId), standing.current?.window ?? null))
           throw new LinkOver('revoked');

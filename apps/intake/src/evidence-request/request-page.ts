@@ -10,6 +10,8 @@ import type { RequestTexts } from './texts/request-texts.js';
 export interface AskedRecord {
   readonly authority: string;
   readonly isAdverseOnly: boolean;
+  /** The consent to asking has fallen: the page says no more than the letter did, so neither kinds nor persons. */
+  readonly isWithheld: boolean;
   readonly reference: string;
   readonly kinds: readonly LinkedKind[];
   readonly issuerRole: LinkedRole;
@@ -96,7 +98,7 @@ function findingOf(texts: RequestTexts, inputs: Inputs, asked: AskedRecord): Htm
       ${inputs.choice('radio', 'outcome', 'adverse', texts.adverse, false, true)}
     </fieldset>
     ${
-      persons.length === 0
+      persons.length === 0 || asked.isWithheld
         ? undefined
         : html`<fieldset>
             <legend>${texts.persons}</legend>
@@ -132,19 +134,21 @@ export function requestPage(language: Language, asked: AskedRecord, filled?: Fil
   const texts = REQUEST_TEXTS[language];
   const inputs = new Inputs(texts, filled ?? NOTHING);
   const until = dayOf(asked.expiresAt);
+  const authority = html`<b><bdi>${asked.authority}</bdi></b>`;
+  const records = html`<h2>${texts.records}</h2>
+    <ul>
+      ${asked.kinds.map((kind) => html`<li>${texts.kinds[kind]} (<bdi>${kind}</bdi>)</li>`)}
+    </ul>`;
   return framed(
     { language, title: texts.title, head: STYLE_WITHIN, ...(filled === undefined && { again: {} }) },
     html`<p>
-        ${withPart(texts.asks, 'authority', html`<b><bdi>${asked.authority}</bdi></b>`)}
+        ${asked.isWithheld ? html`${authority}:` : withPart(texts.asks, 'authority', authority)}
         ${withPart(texts.until, 'date', html`<bdi>${until}</bdi>`)}
       </p>
       ${asked.isAdverseOnly ? html`<p class="alert">${texts.adverseOnly}</p>` : undefined}
       ${filled && html`<p role="alert" class="alert">${texts.correct}</p>`}
       <p>${texts.reference}: <bdi>${asked.reference}</bdi></p>
-      <h2>${texts.records}</h2>
-      <ul>
-        ${asked.kinds.map((kind) => html`<li>${texts.kinds[kind]} (<bdi>${kind}</bdi>)</li>`)}
-      </ul>
+      ${asked.isWithheld ? undefined : records}
       <form method="post" enctype="multipart/form-data" action="?lang=${language}">
         ${findingOf(texts, inputs, asked)} ${signatureOf(texts, inputs, asked.issuerRole)}
         <button class="wide">${texts.send}</button>
