@@ -1335,6 +1335,14 @@ describe('a promise that rests on nothing any more', () => {
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state, in_doubt: true }]);
   });
 
+  test.each([
+    [{ traffickersCanLocate: 'yes' }, 'SV-18'],
+    [{ pregnancy: 'late' }, 'SV-09'],
+  ])('of a bed, after %j: it is kept, and nobody leaves without %s', async (change, code) => {
+    const { caseRef, id } = await housedThen(change);
+    expect(await stands(caseRef, 2, id)).toMatchObject({ stands: false, reasons: [code] });
+  });
+
   test('of a bed that was not needed while the gender was corrected: in doubt once it is again', async () => {
     const { revised } = await housedThen({ gender: 'masculine', safeHousing: 'yes' });
     expect(await service.rows('SELECT in_doubt FROM confirmation')).toEqual([{ in_doubt: false }]);
