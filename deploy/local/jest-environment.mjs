@@ -11,12 +11,17 @@ AsyncLocalStorage.prototype.run = function (...args) {
   return run.apply(this, args);
 };
 
+/** Jest asks for a hundred, and every `expect` takes three stacks whether it fails or not. */
+const STACK_FRAMES = 10;
+
 /** The worker's own global scope, given back as it was. */
 export default class NativeEnvironment {
   global = globalThis;
   #console = globalThis.console;
   #exit = process.exit;
-  async setup() {}
+  async setup() {
+    Error.stackTraceLimit = STACK_FRAMES;
+  }
   async teardown() {
     globalThis.console = this.#console;
     process.exit = this.#exit;

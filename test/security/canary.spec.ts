@@ -42,7 +42,9 @@ test('a value is found in every encoding it may hide in', () => {
     writeFileSync(join(folder, `sentence${String(before)}`), Buffer.from(`${'.'.repeat(before)}${WORD} and more`).toString('base64'));
   // Its first byte is the last of a stretch of nothing.
   writeFileSync(join(folder, 'after-nothing'), Buffer.concat([Buffer.alloc(8_191), Buffer.from(WORD, 'utf16le').swap16()]));
-  const found = tracesBelow(folder, [WORD]).join('\n');
+  const found = tracesBelow(folder, [WORD])
+    .map(({ file }) => file)
+    .join('\n');
   for (const name of [...encodingsOf(WORD).keys(), 'sentence7', 'sentence8', 'sentence9', 'after-nothing']) expect(found).toContain(name);
   writeFileSync(join(folder, 'harmless'), 'nothing here');
   expect(found).not.toContain('harmless');
@@ -266,18 +268,21 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
       const dumps = join(system.folder, 'dumps');
       mkdirSync(dumps);
       for (const name of databases) writeFileSync(join(dumps, name), await dumpOf(system.databaseUrl(name)));
-      expect(tracesBelow(dumps, [OPEN])).toEqual([expect.stringContaining(join(dumps, 'safeguard_intake'))]);
+      expect(tracesBelow(dumps, [OPEN])).toMatchObject([{ file: join(dumps, 'safeguard_intake') }]);
       // Stopped in order, so that everything in memory is in the files: tables, write-ahead log, queues, logs, mails.
       await system.stop();
       const folders = [...new Set([system.folder, dataFolder(join(system.folder, 'postgres'))])];
-      expect(folders.flatMap((folder) => tracesBelow(folder, [OPEN])).length).toBeGreaterThan(0);
-      expect(folders.flatMap((folder) => tracesBelow(folder, [WORD, NUMBER, BORN]))).toEqual([]);
-      const homes = HOMES_OF_SECRETS.map((home) => join(system.folder, home));
-      expect(folders.flatMap((folder) => tracesBelow(folder, secrets, homes))).toEqual([]);
+      const ofLetters = [...[...links, ...handedOut].map((link) => link.slice(link.lastIndexOf('/') + 1)), MAILBOX];
+      const traces = folders.flatMap((folder) => tracesBelow(folder, [OPEN, WORD, NUMBER, BORN, ...secrets, ...ofLetters]));
+      const tracesOf = (values: readonly string[], homes: readonly string[] = []) =>
+        traces.filter(
+          ({ value, file }) => values.includes(value) && !homes.some((home) => `${file}/`.startsWith(`${join(system.folder, home)}/`)),
+        );
+      expect(tracesOf([OPEN])).not.toEqual([]);
+      expect(tracesOf([WORD, NUMBER, BORN])).toEqual([]);
+      expect(tracesOf(secrets, HOMES_OF_SECRETS)).toEqual([]);
       // Letters are where links belong.
-      const tokens = [...links, ...handedOut].map((link) => link.slice(link.lastIndexOf('/') + 1));
-      const letters = [...homes, join(system.folder, 'mail')];
-      expect(folders.flatMap((folder) => tracesBelow(folder, [...tokens, MAILBOX], letters))).toEqual([]);
+      expect(tracesOf(ofLetters, [...HOMES_OF_SECRETS, 'mail'])).toEqual([]);
       expect(tracesBelow(join(system.folder, 'mail'), [MAILBOX]).length).toBeGreaterThan(1);
     },
     process.env['TEST_FULL'] === '1' ? 900_000 : 300_000,

@@ -31,16 +31,15 @@ export function encodingsOf(value: string): ReadonlyMap<string, Buffer> {
   ]);
 }
 
-function* filesBelow(folder: string, except: readonly string[]): Generator<string> {
+function* filesBelow(folder: string): Generator<string> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
-    if (except.includes(path)) continue;
-    if (entry.isDirectory()) yield* filesBelow(path, except);
+    if (entry.isDirectory()) yield* filesBelow(path);
     else if (entry.isFile()) yield path;
   }
 }
 
-type Wanted = readonly [encoding: string, bytes: Buffer];
+type Wanted = readonly [encoding: string, bytes: Buffer, value: string];
 
 /** Few enough to stay in the processor's cache, enough that nearly all stay empty. */
 const SLOT_BITS = 18;
@@ -56,7 +55,7 @@ function addLikely(places: number[], part: Buffer, from: number, to: number, tak
 }
 
 /** Looks for everything wanted in one pass, however much that is. Each is called once, with where it is first. */
-function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (encoding: string, index: number) => void) => void {
+function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (one: Wanted, index: number) => void) => void {
   const taken = new Uint8Array(1 << SLOT_BITS);
   const beginning = new Map<number, Wanted[]>();
   for (const one of wanted) {
@@ -72,29 +71,37 @@ function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (encoding: s
     }
     const seen = new Set<Buffer>();
     for (const at of places) {
-      for (const [encoding, bytes] of beginning.get(part.readInt32BE(at)) ?? []) {
+      for (const one of beginning.get(part.readInt32BE(at)) ?? []) {
+        const [, bytes] = one;
         if (seen.has(bytes) || !bytes.equals(part.subarray(at, at + bytes.length))) continue;
         seen.add(bytes);
-        found(encoding, at);
+        found(one, at);
       }
     }
   };
 }
 
-/** Where any of these values is written down below a folder, but for some paths: file, encoding, and what stands around it. */
-export function tracesBelow(folder: string, values: readonly string[], except: readonly string[] = []): string[] {
-  const wanted = values.flatMap((value) => [...encodingsOf(value)]);
+interface Trace {
+  readonly value: string;
+  readonly file: string;
+  readonly encoding: string;
+  readonly around: string;
+}
+
+/** Where any of these values is written down below a folder. */
+export function tracesBelow(folder: string, values: readonly string[]): Trace[] {
+  const wanted = values.flatMap((value) => [...encodingsOf(value)].map((encoded) => [...encoded, value] as const));
   const overlap = Math.max(...wanted.map(([, bytes]) => bytes.length));
   const buffer = Buffer.alloc(CHUNK + overlap);
-  const found: string[] = [];
+  const found: Trace[] = [];
   const search = searcher(wanted);
-  for (const file of filesBelow(folder, except)) {
+  for (const file of filesBelow(folder)) {
     const descriptor = openSync(file, 'r');
     for (let at = 0; at < statSync(file).size; at += CHUNK) {
       const part = buffer.subarray(0, readSync(descriptor, buffer, 0, buffer.length, at));
-      search(part, (encoding, index) => {
+      search(part, ([encoding, , value], index) => {
         const around = part.subarray(Math.max(0, index - 80), index + 80).toString('latin1');
-        found.push(`${file} (${encoding}): ${around.replace(/[^ -~]+/g, '·')}`);
+        found.push({ value, file, encoding, around: around.replace(/[^ -~]+/g, '·') });
       });
     }
     closeSync(descriptor);

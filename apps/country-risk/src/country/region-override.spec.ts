@@ -155,7 +155,7 @@ describe('domain reference 6, region overrides', () => {
           expect(after[index]).toBeGreaterThanOrEqual(least);
         }
       }),
-      { numRuns: 3_000 },
+      { numRuns: process.env['TEST_FULL'] === '1' ? 3_000 : 600 },
     );
   });
 });

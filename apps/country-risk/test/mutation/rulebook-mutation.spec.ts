@@ -55,21 +55,22 @@ test.each(rulebook.safeguards.map((rule) => [rule.code, rule] as const))('%s: ev
 
 const withoutOne = ({ evidence = [], ...input }: ExampleInput): ExampleInput[] =>
   evidence.map((_, left) => ({ ...input, evidence: evidence.toSpliced(left, 1) }));
-const ofStates = [...rulebook.ofStates].flatMap(([state, own]) => ownRules(rulebook, own).map((rule) => [state, rule.code, rule] as const));
-test.each(ofStates)('%s %s: every mistake in what a State adds is noticed', (state, _, rule) => {
-  const all = loadWrittenCases(rulebook).map(({ input }) => input);
-  const inputs = [
-    ...all,
-    // Its own cases once more without each single paper: what a condition does not ask for is not missed.
-    ...all.filter((input) => input.state === state).flatMap(withoutOne),
-    ...Array.from({ length: RANDOM_CASES / 5 }, (__, index) => randomCase(index + 1, baseline)),
-  ];
-  expect(
-    unnoticed(
-      rule,
-      inputs.map((input) => examine({ ...input, state }, rulebook, needOf)),
-    ),
-  ).toEqual([]);
+const ofStates = [...rulebook.ofStates].map(([state, own]) => [state, ownRules(rulebook, own)] as const);
+describe.each(ofStates.filter(([, rules]) => rules.length > 0))('%s', (state, rules) => {
+  let among: ExaminedExample[];
+  beforeAll(() => {
+    const all = loadWrittenCases(rulebook).map(({ input }) => input);
+    among = [
+      ...all,
+      // Its own cases once more without each single paper: what a condition does not ask for is not missed.
+      ...all.filter((input) => input.state === state).flatMap(withoutOne),
+      ...Array.from({ length: RANDOM_CASES / 5 }, (_, index) => randomCase(index + 1, baseline)),
+    ].map((input) => examine({ ...input, state }, rulebook, needOf));
+  });
+
+  test.each(rules.map((rule) => [rule.code, rule] as const))('%s: every mistake in what a State adds is noticed', (_, rule) => {
+    expect(unnoticed(rule, among)).toEqual([]);
+  });
 });
 
 test.each(rulebook.factors.map((rule) => [rule.code, rule] as const))('%s: every mistake in its condition is noticed', (code, rule) => {
