@@ -1134,7 +1134,7 @@ describe('everybody around an officer, in the console', () => {
     await writesDocument(found, 'Independent counselling', dayFrom(mesh, 0));
     await found.getByLabel('Signs of pressure').selectOption('yes');
     await found.getByRole('checkbox', { name: /^I say so too: .*[Tt]hreat/ }).check();
-    await found.getByText('If it has happened again or got worse, stop the return').waitFor();
+    await found.getByRole('checkbox', { name: /^It has happened again or got worse: .*[Tt]hreat/ }).check();
     // That nobody knows is theirs to say too.
     const oath = 'Bound by an oath or ritual';
     await found.getByLabel('Something else that you know').selectOption({ label: oath });
@@ -1151,7 +1151,7 @@ describe('everybody around an officer, in the console', () => {
     await found.getByRole('button', { name: 'Save the answers' }).click();
     await found.getByRole('button', { name: 'Answer what is yours to say' }).waitFor();
     const { body } = await caseOf(mesh, client);
-    expect(body.facts.coercionSigns).toBe('yes');
+    expect(body.facts).toMatchObject({ coercionSigns: 'yes', assessmentStatus: 'outdated' });
     const unsaid = await mesh.send(
       'omar.officer',
       'patch',

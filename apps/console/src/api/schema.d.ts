@@ -16513,6 +16513,12 @@ export interface components {
              *     ]
              */
             answeredAnew?: string[];
+            /**
+             * @example [
+             *       "threatsReceived"
+             *     ]
+             */
+            happenedAgain?: string[];
             persons?: components["schemas"]["PersonBody"][];
             companionsKnown?: boolean;
             correctionOnly?: boolean;

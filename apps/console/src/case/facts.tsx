@@ -8,7 +8,8 @@ import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { factsOver, listOver } from '../ui/typed-over.js';
 import { FactField } from './fact-field.js';
-import type { Facts as Stated } from './fact-field.js';
+import type { FactName, Facts as Stated } from './fact-field.js';
+import { HappenedAgain } from './happened-again.js';
 import { PlacesOfRisk } from './places-of-risk.js';
 import type { PlaceOfRisk } from './places-of-risk.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -18,6 +19,7 @@ interface Typed {
   readonly earliest?: string;
   readonly latest?: string;
   readonly facts: Stated;
+  readonly again?: readonly FactName[];
   readonly placesOfRisk?: readonly PlaceOfRisk[];
 }
 const NOTHING: Typed = { facts: {} };
@@ -40,6 +42,9 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
   const known = factsOfPrincipal(planned);
   const saidOf = (fact: string): unknown => typed.facts[fact] ?? known[fact] ?? 'unknown';
   const say = (facts: Typed['facts']): void => keep({ ...typed, facts: { ...typed.facts, ...facts } });
+  const { again = [] } = typed;
+  const sayAgain = (facts: readonly FactName[]): void => keep({ ...typed, again: facts });
+  const besides = (fact: FactName) => <HappenedAgain planned={planned} fact={fact} saidOf={saidOf} again={again} sayAgain={sayAgain} />;
   const earliest = typed.earliest ?? travelWindow?.earliest ?? '';
   const latest = typed.latest ?? travelWindow?.latest ?? '';
   const isMoved = typed.earliest !== undefined || typed.latest !== undefined;
@@ -52,6 +57,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
       params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
       body: {
         facts: typed.facts,
+        ...(again.length === 0 ? {} : { happenedAgain: [...again] }),
         ...(typed.placesOfRisk === undefined ? {} : { placesOfRisk: typed.placesOfRisk.map((place) => ({ ...place })) }),
         ...(isMoved ? { travelWindow: earliest === '' && latest === '' ? null : { earliest, latest } } : {}),
       },
@@ -77,7 +83,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <TextInput {...day('earliest', earliest)} />
           <TextInput {...day('latest', latest)} />
-          <Said known={known} saidOf={saidOf} say={say} error={revise.error} />
+          <Said known={known} saidOf={saidOf} say={say} besides={besides} error={revise.error} />
         </SimpleGrid>
         <FactField fact="traffickingPlaces" saidOf={saidOf} say={say} />
         <PlacesOfRisk

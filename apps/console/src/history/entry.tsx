@@ -38,7 +38,7 @@ const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe'];
 
 /** What an entry changed, as far as it can be said in words: the rest is in the record. */
 function useChanges() {
-  const { t, i18n } = useTranslation(['history', 'terms', 'oversight']);
+  const { t, i18n } = useTranslation(['history', 'terms', 'oversight', 'facts']);
   const reasonOf = useReasons();
   const causeOf = useCauses();
   const titleOf = useTitles();
@@ -79,6 +79,7 @@ function useChanges() {
       ...listOf(changed['services']).map((code) => titleOf(code)),
       ...listOf(changed['kinds']).map((code) => reasonOf(code)),
       ...people.map((who) => accountName(who)),
+      ...listOf(changed['happenedAgain']).map((fact) => `${t('facts:happenedAgain')}: ${nameOf(fact)}`),
       ...[...listOf(changed['changed']), ...listOf(changed['asked'])].map((fact) => nameOf(fact)),
       ...(parent === undefined ? [] : [t('parent', { reference: parent.slice(-8) })]),
       ...(removed === undefined ? [] : [removed.slice(-8)]),

@@ -11,6 +11,7 @@ import { AnyDocument } from '../case/any-document.js';
 import { askedFor, NobodyKnows } from '../case/asked.js';
 import { ASKED, FactField } from '../case/fact-field.js';
 import type { FactName, Facts } from '../case/fact-field.js';
+import { HappenedAgain } from '../case/happened-again.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { ChangedMeanwhile, useReadRevision } from '../case/read-revision.js';
 import { Disclosed, Said } from '../case/said.js';
@@ -23,6 +24,7 @@ interface Typed {
   readonly facts: Facts;
   /** Asked, and nobody knows: what was typed before stays behind it, for whoever takes that back. */
   readonly inVain: readonly string[];
+  readonly again?: readonly FactName[];
 }
 const NOTHING: Typed = { facts: {}, inVain: [] };
 
@@ -32,9 +34,9 @@ const isOpen = (fact: string, planned: PlannedReturn): boolean => !(fact in plan
 /** What somebody found, as far as it was typed and not sent. */
 function useFindings(planned: PlannedReturn) {
   const facts = factsOfPrincipal(planned);
-  const [{ facts: kept, inVain, was }, keepOver, forget] = useKept(`findings ${planned.caseRef}`, { ...NOTHING, was: facts });
+  const [{ facts: kept, inVain, again = [], was }, keepOver, forget] = useKept(`findings ${planned.caseRef}`, { ...NOTHING, was: facts });
   const typed = factsOver(was, kept, facts);
-  const keep = (next: Typed): void => keepOver({ ...next, was: facts });
+  const keep = (next: Typed): void => keepOver({ again, ...next, was: facts });
   const isUnknown = (fact: string): boolean => inVain.includes(fact);
   return {
     saidOf: (fact: string): unknown => (isUnknown(fact) ? undefined : typed[fact]) ?? facts[fact] ?? 'unknown',
@@ -42,9 +44,12 @@ function useFindings(planned: PlannedReturn) {
     isUnknown,
     sayUnknown: (fact: string, isSaid: boolean): void =>
       keep({ facts: typed, inVain: isSaid ? [...inVain, fact] : inVain.filter((each) => each !== fact) }),
+    again,
+    sayAgain: (ticked: readonly FactName[]): void => keep({ facts: typed, inVain, again: ticked }),
     found: {
       facts: Object.fromEntries(Object.entries(typed).filter(([fact]) => !isUnknown(fact))),
       asked: inVain.filter((fact) => isOpen(fact, planned)),
+      ...(again.length === 0 ? {} : { happenedAgain: [...again] }),
     },
     forget,
   };
@@ -85,7 +90,7 @@ function FactsOfTheirs({
   const { nameOf } = useFacts();
   const { caseRef, revision } = planned;
   const facts = factsOfPrincipal(planned);
-  const { found, forget, isUnknown, sayUnknown, ...said } = useFindings(planned);
+  const { found, forget, isUnknown, sayUnknown, again, sayAgain, ...said } = useFindings(planned);
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const theirs = ASKED.filter((fact) => (FACTS[fact].by as readonly string[]).some((author) => authors.includes(author)));
   const inVain = [...found.asked, ...planned.asked.map(({ fact }) => fact)];
@@ -117,13 +122,17 @@ function FactsOfTheirs({
       }}
     >
       <Stack>
-        {theirs.some(isWarning) && <Text fw={600}>{t('findings.again')}</Text>}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <Said
             // What was asked in vain stays in sight: somebody may find it out.
             known={{ ...Object.fromEntries(inVain.map((fact) => [fact, 'unknown'])), ...facts }}
             theirs={theirs}
-            besides={(fact) => nobodyKnows(fact) || saysSoToo(fact)}
+            besides={(fact) => (
+              <>
+                {nobodyKnows(fact) || saysSoToo(fact)}
+                <HappenedAgain planned={planned} fact={fact} saidOf={said.saidOf} again={again} sayAgain={sayAgain} />
+              </>
+            )}
             error={revise.error}
             {...said}
           />

@@ -21,6 +21,9 @@ import { needsDocument } from './plausible-record.js';
 /** Parts of a payload that end with the person: the log, which stays, holds commitments to them where the case is open. */
 const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
 
+/** Parts of a payload that list facts, of which the log leaves out the special ones. */
+const NAMING = ['changed', 'happenedAgain', 'repeated'];
+
 /** Acts of which the latest word counts. Of others the log does not say when they happened: the day of a death would tell who it was. */
 const TIMED: readonly ActKind[] = ['record-consent', 'recheck', 'choose-service', 'notify', 'revise', 'add-evidence'];
 
@@ -158,9 +161,11 @@ function writtenIn({ reasons, details, text }: NewAct): ActText | undefined {
 }
 
 function loggedPayload(payload: Readonly<Record<string, unknown>>, vault: CaseVault | undefined): object {
-  const changed = (payload['changed'] as readonly string[] | undefined)?.filter((name) => !isSpecial(name));
+  const named = NAMING.map((part) => [part, (payload[part] as readonly string[] | undefined)?.filter((name) => !isSpecial(name))] as const);
   const [ending, staying] = [true, false].map((ends) =>
-    Object.entries<unknown>({ ...payload, changed }).filter(([name, value]) => value !== undefined && ENDING.includes(name) === ends),
+    Object.entries<unknown>({ ...payload, ...Object.fromEntries(named) }).filter(
+      ([name, value]) => value !== undefined && ENDING.includes(name) === ends,
+    ),
   ) as [[string, unknown][], [string, unknown][]];
   const committed = vault === undefined ? [] : ending.map(([name, value]) => [name, vault.commitment(name, value)] as const);
   return {

@@ -2300,6 +2300,16 @@ describe('what happens on the way', () => {
     expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['EV-10'] });
   });
 
+  test('AL-36: threats that happened again on the way call people as the first did', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    await revise(intake.acts, file.returnId, 2, { facts: { threatsReceived: 'yes' } });
+    await intake.acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+    const again = { happenedAgain: ['threatsReceived'] };
+    expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, again, { revision: 2 })).status).toBe(200);
+    expect(await intake.alert('AL-36', file)).toMatchObject({ reasons: ['new-warning'] });
+  });
+
   test('AL-36: the file is moved to another country while she is on the way, and nobody closes it as transferred meanwhile', async () => {
     const file = await givenTraveller();
     await depart(file);

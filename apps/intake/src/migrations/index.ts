@@ -304,6 +304,7 @@ import { RetentionClock1782000100000 } from './1782000100000-retention-clock.js'
 import { LinkMeetsSignature1782000300000 } from './1782000300000-link-meets-signature.js';
 import { TouchedByBoth1782000300100 } from './1782000300100-touched-by-both.js';
 import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-removed-guardian.js';
+import { HappenedAgain1782100000000 } from './1782100000000-happened-again.js';
 
 /** Intake's schema, oldest first. */
 
@@ -611,6 +612,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LinkMeetsSignature1782000300000,
   TouchedByBoth1782000300100,
   YesOfARemovedGuardian1782000400000,
+  HappenedAgain1782100000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -92,16 +92,19 @@ const SITUATION_VALUES = Object.entries(SITUATIONS).map(([name, values]) => `('$
 const ONCE_OTHERWISE = `SELECT s.name FROM (VALUES ${SITUATION_VALUES.join(', ')}) s (name, new_values)
   WHERE EXISTS (SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.facts ->> s.name <> ALL (s.new_values))`;
 
-/** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
+/** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not, or the last at which it happened again. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
-      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL,
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', news.was_unknown,
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
-    CROSS JOIN LATERAL (SELECT w.revision, w.facts ->> d.name AS value FROM return_revision w
-      WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1) other
-    JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
+    CROSS JOIN LATERAL ((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown FROM return_revision w
+      WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1)
+      UNION ALL SELECT w.revision, false FROM return_revision w
+      WHERE w.return_id = v.return_id AND (SELECT a.payload -> 'happenedAgain' ? d.name FROM act a WHERE a.act_id = w.act_id)
+      ORDER BY revision DESC, was_unknown LIMIT 1) news
+    JOIN return_revision since ON since.return_id = v.return_id AND since.revision = news.revision
     WHERE v.revision > 1 AND v.facts ->> d.name = d.value
       AND (d.name <> ALL ('{${Object.keys(SITUATIONS).join(',')}}') OR d.name IN (${ONCE_OTHERWISE})))`;
 

@@ -78,7 +78,7 @@ export const DANGERS = [...new Map([...CONCLUSIONS, ...FURTHER_PAPERS].flatMap((
 /** Kinds of paper that a danger can outdate. */
 export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FURTHER_PAPERS.flatMap(({ kinds }) => kinds)];
 
-/** A danger that the file holds, and did not hold from the start. */
+/** A danger that the file holds, and did not hold from the start or has heard of again since. */
 export interface NewDanger extends Filing {
   readonly name: FactName;
   /** Nobody had said otherwise. */
@@ -91,14 +91,15 @@ export interface Endangered extends OfPersons {
   readonly newDangers: readonly NewDanger[];
 }
 
-/** Those of the file that stay, and those that the change to `facts` brings. */
-export function dangersAfter(file: Endangered & Situated, facts: Facts, today: string): NewDanger[] {
+/** Those of the file that stay, those that the change to `facts` brings, and those that have happened `again`. */
+export function dangersAfter(file: Endangered & Situated, facts: Facts, again: readonly FactName[], today: string): NewDanger[] {
   const mayBeNew = (name: FactName): boolean => !(name in SITUATIONS) || file.onceOtherwise.includes(name);
-  return DANGERS.filter(({ name, value }) => facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
+  const held = DANGERS.filter(({ name, value }) => facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
     file.facts[name] === value
       ? file.newDangers.filter((danger) => danger.name === name)
       : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined }],
   );
+  return [...held, ...again.map((name) => ({ name, revision: Infinity, on: today, wasUnknown: false }))];
 }
 
 /** To fill in a blank on the day on which a paper was filed is copying what it says. */

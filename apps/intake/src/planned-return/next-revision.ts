@@ -141,10 +141,10 @@ function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], toda
   });
 }
 
-function isBadNews(file: CaseFile, next: PreparedRevision, added: readonly EvidenceRecord[]): boolean {
+function isBadNews(file: CaseFile, { happenedAgain }: ReturnPatch, next: PreparedRevision, added: readonly EvidenceRecord[]): boolean {
   const known = statementsIn(file);
   const warns = statementsIn(next).some((one) => isWarning(one) && !known.some((was) => isDeepStrictEqual(was, one)));
-  return warns || added.some(({ outcome }) => outcome === 'adverse');
+  return warns || happenedAgain.length > 0 || added.some(({ outcome }) => outcome === 'adverse');
 }
 
 const principalOf = (persons: readonly PersonOfReturn[]): string | undefined => persons.find(({ role }) => role === 'principal')?.personRef;
@@ -211,7 +211,7 @@ export function nextRevision(
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.
-  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, today) };
+  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, patch.happenedAgain, today) };
   const evidence = evidenceOnFile(endangered, added);
   const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
   const forGuardian = agreedAsAdult(file.facts, asTold.revision.facts);
@@ -220,7 +220,7 @@ export function nextRevision(
     ? asTold
     : prepareRevision({ ...stated, evidence, facts: nextFacts(told, outdated, forGuardian) }, statedNow);
   // Bad news is heard also where the request repeats a conclusion that does not stand.
-  const refusals = isBadNews(file, asTold.revision, added)
+  const refusals = isBadNews(file, patch, asTold.revision, added)
     ? asTold.problems
     : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
   const { facts, persons: codedPersons, disclosures } = prepared;

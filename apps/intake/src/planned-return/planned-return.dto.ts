@@ -193,6 +193,8 @@ export class PatchBody {
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) asked?: string[];
   /** For machines: those of `facts` that somebody has answered again as before. Never sent by routine. */
   @ApiPropertyOptional({ type: [String], example: ['appealStatus'] }) answeredAnew?: string[];
+  /** Dangers that have happened again or got worse: each becomes `yes`, and outdates papers as a new one does. Never sent by routine. */
+  @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) happenedAgain?: string[];
   /** An `identity` with a name, birth date or number replaces the one on file, but for `contact.safeWay` and `inDoubt`, which stay. */
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
   /** Where only the person is named: `true`, nobody travels along; `false`, children may. Left out, it stays as it is. */

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { FollowUpRecorded, messageOf } from '@safeguard/contracts';
+import { FollowUpRecorded, MAY_HAPPEN_AGAIN, messageOf } from '@safeguard/contracts';
 import type { FactsOnRecord } from '@safeguard/contracts';
 import { StalledLog } from '@safeguard/messaging';
 import type { DemoUserName } from '@safeguard/identity';
@@ -12,6 +12,7 @@ import { confirmationMessage, received, RunningIntake, withdrawalMessage } from 
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { SupportService } from '../support/support.service.js';
 import { loadCaseStandings } from './case-standing.queries.js';
+import { DANGERS } from './new-danger.js';
 import { listReturns } from './return-list.queries.js';
 import type { ReturnView } from './return-view.dto.js';
 
@@ -1273,6 +1274,62 @@ describe('evidence', () => {
       await withdraws(caseRef, evidenceIds[0] as string);
       await withdraws(caseRef, first[0] as string);
       expect(await onFile()).toEqual(['outdated', true]);
+    });
+
+    const again = { happenedAgain: ['threatsReceived'] };
+    const saying = (facts: Record<string, string>) => registered(baseline({ facts: baselineFacts(facts) }));
+
+    test.each([
+      ['konrad.counsellor', 'warned-of'],
+      ['omar.officer', 'grave-fact'],
+    ] as const)('threats of which %s says that they happened again are new each time', async (user, rule) => {
+      const { caseRef } = await saying({ threatsReceived: 'yes' });
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      const done = { facts: { assessmentStatus: 'done' } };
+      const papers = [record({ kind: 'EV-01', issuerRole: 'assessor' }), record({ kind: 'EV-02', issuerRole: 'counsellor' })];
+      for (const plans of [['EV-02'], ['EV-02', 'EV-02']]) {
+        expect(await says(caseRef, { ...done, evidence: papers })).toMatchObject({ changed: true });
+        expect(await says(caseRef, again, user)).toMatchObject({ changed: true });
+        const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
+        expect([facts.assessmentStatus, ...evidence.filter(({ counts }) => !counts).map(({ kind }) => kind)]).toEqual([
+          'outdated',
+          ...plans,
+        ]);
+        expect(await says(caseRef, done)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+        expect(await says(caseRef, { facts: { threatsReceived: 'no' } })).toMatchObject({ errors: [{ rule }] });
+      }
+      // The first threat has not become theirs to correct.
+      expect(await says(caseRef, { facts: { threatsReceived: 'no' } }, user)).toMatchObject({ errors: [{ rule: 'grave-fact' }] });
+      expect(JSON.stringify(await rows('SELECT detail FROM audit_entry WHERE subject = $1', [caseRef]))).not.toContain('threatsReceived');
+    });
+
+    test.each(['no', 'unknown'])(
+      'what happened again is heard where file and request say %s, and once on a retry',
+      async (threatsReceived) => {
+        const { caseRef } = await saying({ threatsReceived });
+        const body = { ...again, facts: { threatsReceived, assessmentStatus: 'done' } };
+        const headers = { ...(await as('olga.officer')), 'if-match': '1' };
+        const send = async () => (await http.patch(`/api/returns/${caseRef}`).set(headers).send(body)).body;
+        expect([await send(), await send()]).toMatchObject([{ revision: 2 }, { revision: 2 }]);
+        expect((await viewOf(caseRef)).facts).toMatchObject({ threatsReceived: 'yes', assessmentStatus: 'outdated' });
+        expect(await says(caseRef, { facts: { assessmentStatus: 'done' } })).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+        // Nothing is left to outdate, and still no approval is carried over it.
+        expect(await says(caseRef, body)).toMatchObject({ revision: 3 });
+        const { entries } = (await http.get(`/api/returns/${caseRef}/timeline`).set(await as('olga.officer'))).body;
+        expect(entries).toContainEqual(expect.objectContaining({ changed: { ...again, revision: 3, changed: [], additive: false } }));
+      },
+    );
+
+    test('only a danger has happened again, and by the word of who may enter it', async () => {
+      const { caseRef } = await registered();
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      expect((await says(caseRef, { happenedAgain: ['threats', 'safeHousing', 'detained'] }, 'konrad.counsellor')).errors).toMatchObject([
+        { pointer: '#/happenedAgain/0', rule: 'fact-name' },
+        { pointer: '#/happenedAgain/1', rule: 'fact-name' },
+        { pointer: '#/happenedAgain/2', rule: 'fact-author' },
+      ]);
+      const outdating = DANGERS.filter(({ value }) => value === 'yes').map(({ name }) => name);
+      expect(new Set([...MAY_HAPPEN_AGAIN, 'dependentChildren'])).toEqual(new Set(outdating));
     });
 
     test('SG-23: what she signed while she may have been coerced is not made good by a later counselling', async () => {

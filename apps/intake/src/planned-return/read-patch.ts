@@ -1,4 +1,4 @@
-import { FACTS, pointerSegment } from '@safeguard/contracts';
+import { FACTS, MAY_HAPPEN_AGAIN, pointerSegment } from '@safeguard/contracts';
 import type { FactName, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
@@ -19,6 +19,8 @@ export interface ReturnPatch {
   readonly asked: readonly FactName[];
   /** Facts that a case system does not merely repeat. */
   readonly answeredAnew?: readonly FactName[];
+  /** Dangers that are new whatever the file says of them. Each is a `yes` among `facts`. */
+  readonly happenedAgain: readonly FactName[];
   readonly travelWindow?: TravelWindow | null;
   readonly persons?: readonly PersonInput[];
   /** With `persons`: whether they are everybody who travels. Who only corrects a name has not said so. */
@@ -39,6 +41,7 @@ const FIELDS = [
   'facts',
   'asked',
   'answeredAnew',
+  'happenedAgain',
   'travelWindow',
   'persons',
   'companionsKnown',
@@ -49,15 +52,20 @@ const FIELDS = [
   'act',
 ];
 /** What those who look after one person may change: what they establish, with its evidence. */
-const OUTSIDERS_FIELDS = ['facts', 'asked', 'answeredAnew', 'evidence', 'act'];
+const OUTSIDERS_FIELDS = ['facts', 'asked', 'answeredAnew', 'happenedAgain', 'evidence', 'act'];
 /** Records are added without a revision read, and what changes beside a finding is taken for its effect and for nobody's warning. */
 export const EVIDENCE_FIELDS = ['evidence', 'act'];
 
-export const NO_PATCH: ReturnPatch = { facts: {}, unknown: [], asked: [], evidence: [], act: {} };
+export const NO_PATCH: ReturnPatch = { facts: {}, unknown: [], asked: [], happenedAgain: [], evidence: [], act: {} };
 
 const isFactName = (value: unknown): value is FactName => typeof value === 'string' && Object.hasOwn(FACTS, value);
 /** What people tell of themselves is nobody's question, and not even its name is kept in the open. */
 const isAskable = (value: unknown): value is FactName => isFactName(value) && FACTS[value].kind !== 'disclosure';
+const isDanger = (value: unknown): value is FactName => isFactName(value) && MAY_HAPPEN_AGAIN.includes(value);
+
+/** Fields that list facts by name, and which facts they take. */
+const ASKABLE = [isAskable, 'a fact that people are asked for'] as const;
+const NAMING = { asked: ASKABLE, answeredAnew: ASKABLE, happenedAgain: [isDanger, `one of ${MAY_HAPPEN_AGAIN.join(', ')}`] } as const;
 
 function splitFacts(reading: FieldReading, value: unknown, at: string, context: ReadingContext): { facts: Facts; unknown: FactName[] } {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
@@ -74,12 +82,19 @@ function splitFacts(reading: FieldReading, value: unknown, at: string, context: 
   return { facts: readFacts(reading, given, at, context), unknown: taken as FactName[] };
 }
 
-function readAsked(reading: FieldReading, value: unknown, at: string, { roles }: ReadingContext): FactName[] | undefined {
-  return reading.list(value, at, Object.keys(FACTS).length, (entry, where) => {
-    const name = reading.where(entry, where, isAskable, 'fact-name', 'a fact that people are asked for');
+function readNames(
+  reading: FieldReading,
+  fields: Record<string, unknown>,
+  field: keyof typeof NAMING,
+  { roles }: ReadingContext,
+): FactName[] {
+  const [isTaken, expected] = NAMING[field];
+  const readName = (entry: unknown, where: string): FactName | undefined => {
+    const name = reading.where(entry, where, isTaken, 'fact-name', expected);
     for (const { rule, detail } of name === undefined ? [] : factsNotTheirs([name], roles)) reading.refuse(where, rule, detail);
     return name;
-  });
+  };
+  return [...new Set(reading.field(fields, field, '', (list, at) => reading.list(list, at, Object.keys(FACTS).length, readName)))];
 }
 
 /** Reads a change; `context.window` is the travel window as it stands. */
@@ -106,10 +121,15 @@ export function readPatch(
   const correctionOnly = reading.field(fields, 'correctionOnly', '', (flag, at) => reading.boolean(flag, at));
   const addedServices = reading.field(fields, 'addedServices', '', (list, at) => readServices(reading, list, at));
   const placesOfRisk = reading.field(fields, 'placesOfRisk', '', (list, at) => readPlaces(reading, list, at));
+  const stated = reading.field(fields, 'facts', '', (facts, at) => splitFacts(reading, facts, at, context)) ?? { facts: {}, unknown: [] };
+  const happenedAgain = readNames(reading, fields, 'happenedAgain', context);
   return {
-    ...(reading.field(fields, 'facts', '', (facts, at) => splitFacts(reading, facts, at, context)) ?? { facts: {}, unknown: [] }),
-    asked: [...new Set(reading.field(fields, 'asked', '', (list, at) => readAsked(reading, list, at, context)))],
-    answeredAnew: reading.field(fields, 'answeredAnew', '', (list, at) => readAsked(reading, list, at, context)) ?? [],
+    // Bad news is not refused for an old answer that a case system sends beside it.
+    facts: { ...stated.facts, ...Object.fromEntries(happenedAgain.map((name) => [name, 'yes'])) },
+    unknown: stated.unknown.filter((name) => !happenedAgain.includes(name)),
+    happenedAgain,
+    asked: readNames(reading, fields, 'asked', context),
+    answeredAnew: readNames(reading, fields, 'answeredAnew', context),
     ...(travelWindow === undefined ? {} : { travelWindow }),
     ...(persons === undefined ? {} : { persons }),
     ...(typeof fields['companionsKnown'] === 'boolean' ? { companionsKnown } : {}),

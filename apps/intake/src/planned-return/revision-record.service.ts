@@ -20,6 +20,7 @@ import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { isNo } from '../person/consent-facts.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { nextFacts } from './asked-anew.js';
 import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
@@ -126,7 +127,7 @@ function isHerWordAlone(
   changed: readonly string[],
 ): boolean {
   if (revising.right === 'return.consent' || revising.right === 'return.service-choice') return true;
-  if (revising.retracts !== undefined || identified.length > 0) return false;
+  if (revising.retracts !== undefined || identified.length > 0 || patch.happenedAgain.length > 0) return false;
   // Not what follows from it, or from the time that has passed.
   const stated = changed.filter((name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName));
   return (
@@ -171,6 +172,7 @@ export class RevisionRecordService {
         vault,
         payload: {
           ...{ revision, changed, ...kept },
+          ...(patch.happenedAgain.length === 0 ? {} : { happenedAgain: patch.happenedAgain }),
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
           ...(answeredByPaper.length === 0 ? {} : { answeredByPaper: answeredByPaper.map(nameOf) }),
@@ -195,11 +197,12 @@ export class RevisionRecordService {
     await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
     const born = newcomers(opened.file, next).map(({ input }) => input.identity?.birthDate);
+    const knownBefore = nextFacts(before.facts, {}, patch.happenedAgain);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
       alerts: [
         facts,
-        ...factAlerts(standing, before.facts, after.facts, now, next.added, after.persons.length < before.persons.length),
+        ...factAlerts(standing, knownBefore, after.facts, now, next.added, after.persons.length < before.persons.length),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
         ...(isReachedOtherwise(allowed) ? await contactChanged(tx, standing, now) : []),
@@ -234,10 +237,10 @@ export class RevisionRecordService {
     return vault;
   }
 
-  private recordedRows({ caller, next, revising }: AllowedRevision, opened: SealedCase, of: OfRevision): Recorded {
+  private recordedRows({ caller, next, revising, patch }: AllowedRevision, opened: SealedCase, of: OfRevision): Recorded {
     const { before, after, prepared } = next;
     const { vault } = opened;
-    const losesPaper = next.overcounted || (revising.retracts ?? []).length > 0;
+    const isSetback = next.overcounted || (revising.retracts ?? []).length > 0 || patch.happenedAgain.length > 0;
     const by = { userId: caller.userId, seal: vault, markOf: (issuer: string) => this.vault.keyedDigests('issuers')(issuer) };
     return {
       revisions: [
@@ -246,7 +249,7 @@ export class RevisionRecordService {
           travelWindow: after.travelWindow,
           addedServices: next.addedServices,
           excludedPlaces: after.excludedPlaces,
-          additive: !losesPaper && identitiesKept(opened.file, next) && isAdditive(before, after, dayOf(of.at)),
+          additive: !isSetback && identitiesKept(opened.file, next) && isAdditive(before, after, dayOf(of.at)),
         }),
       ],
       evidence: next.added.map((record) => evidenceRow(of, newId(), record, by)),

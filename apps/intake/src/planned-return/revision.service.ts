@@ -127,7 +127,7 @@ export class RevisionService {
     const repeated = isOfAuthority || isConsent ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const sealsAnew = next.identified.length > 0 || (await this.files.hasNewReason(tx, standing.returnId, opened, patch.placesOfRisk));
     // Also of a paper that does not count now: it may again.
-    const isAnyWord = repeated.length > 0 || next.added.length > 0 || retracts.length > 0;
+    const isAnyWord = [repeated, patch.happenedAgain, next.added, retracts].some(({ length }) => length > 0);
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
     if (isSame && patch.asked.length === 0 && news.problems.length > 0) throw fieldProblems(news.problems);
     const recorded = isSame

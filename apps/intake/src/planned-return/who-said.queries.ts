@@ -10,7 +10,8 @@ const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
 
 const BY_OTHERS = `b.revision IS NOT NULL AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))`;
 const NAME = `concat_ws(':', f.name, w.companion)`;
-const ENTERED = `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was AND (a.payload -> 'revived' ? ${NAME}) IS NOT TRUE`;
+const IS_NEWS = `(w.value IS DISTINCT FROM w.was OR a.payload -> 'happenedAgain' ? ${NAME})`;
+const ENTERED = `a.kind IN ('submit', 'revise') AND ${IS_NEWS} AND (a.payload -> 'revived' ? ${NAME}) IS NOT TRUE`;
 const ANSWERED = `EXISTS (SELECT FROM return_revision later JOIN act d USING (act_id)
   WHERE later.return_id = $1 AND later.revision > v.revision AND d.payload -> 'answeredByPaper' ? ${NAME})`;
 
@@ -18,7 +19,7 @@ const ANSWERED = `EXISTS (SELECT FROM return_revision later JOIN act d USING (ac
 export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<StatementOnRecord[]> =>
   said(tx, returnId, names, BY_OTHERS);
 
-/** Values to which anybody changed these facts, or with which they were registered, newest first. */
+/** Values to which anybody changed these facts, which happened again, or with which they were registered, newest first. */
 export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<StatementOnRecord[]> =>
   said(tx, returnId, names, ENTERED);
 
@@ -42,7 +43,7 @@ function said(tx: Tx, returnId: string, names: readonly string[], which: string)
               FROM jsonb_array_elements(v.persons) n WHERE f.name = ANY ($3)) w (companion, value, was)
       WHERE v.return_id = $1 AND ${which}
         AND (a.kind IN ('submit', 'revise') OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
-        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? ${NAME})
+        AND w.value <> 'unknown' AND (${IS_NEWS} OR a.payload -> 'repeated' ? ${NAME})
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],
   );

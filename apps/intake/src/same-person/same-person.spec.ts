@@ -37,6 +37,7 @@ import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { NeitherHiddenNorAnswered1781700900000 } from '../migrations/1781700900000-neither-hidden-nor-answered.js';
 import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
+import { HappenedAgain1782100000000 } from '../migrations/1782100000000-happened-again.js';
 import { SamePersonWorker } from './same-person.worker.js';
 import { SecondLookService } from './second-look.service.js';
 
@@ -705,6 +706,17 @@ test.each([
   expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
 });
 
+test('threats that happened again halt her other file each time, although it knows of the first', async () => {
+  const body = { persons: [{ identity: somebody() }], facts: { threatsReceived: 'yes' } };
+  const [one, other] = [await register(body), await register(body)];
+  for (const revision of [1, 2]) {
+    await review('sara.senior', other, (await view(other)).relatedFiles);
+    expect((await view(other)).halts).toEqual([]);
+    await intake.send('patch', 'olga.officer', `/api/returns/${one.caseRef}`, { happenedAgain: ['threatsReceived'] }, { revision });
+    expect((await view(other)).halts).toEqual(['same-person']);
+  }
+});
+
 test.each([
   [{ pregnancy: 'late' }, { pregnancy: 'early' }],
   [{ shareWithPartner: 'no' }, { shareWithPartner: 'yes' }],
@@ -753,6 +765,7 @@ const buildingOnIt = [
   new FoundOfWhoWasTakenOff1778500000200(),
   new NotShedWithTheOldFile1780600000001(),
   new EnteredAgainByName1781200200000(),
+  new HappenedAgain1782100000000(),
 ];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {

@@ -45,3 +45,12 @@ export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = {
   pregnancy: 'early',
   familySupport: 'none',
 };
+
+/** What people state, and whose `yes` outdates papers: it does so anew when it happens again or gets worse. */
+export const MAY_HAPPEN_AGAIN: readonly FactName[] = [
+  ...(['traffickersAtDestination', 'threatsReceived', 'familyInvolved', 'retrafficked', 'honourViolenceRisk'] as const),
+  ...(['partnerViolenceRisk', 'criminalisationRisk', 'traffickersCanLocate', 'debtOutstanding', 'gaveInformation'] as const),
+  ...(['organisedNetwork', 'ostracismRisk', 'selfHarmRisk', 'seriousIllness', 'mentalHealthCondition', 'substanceDependence'] as const),
+  ...(['treatmentOngoing', 'disability', 'detained', 'compelledOffences', 'entryBan', 'presenceNeeded'] as const),
+  ...(['familyInHostCountry', 'soleCarerInHost'] as const),
+];
