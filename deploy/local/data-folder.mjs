@@ -43,7 +43,18 @@ export function makeDataFolder(layout) {
   for (const folder of [layout.secrets, layout.logs, layout.mail, layout.files]) mkdirSync(folder, { recursive: true, mode: 0o700 });
 }
 
-const readPasswords = ({ passwordsFile }) => (existsSync(passwordsFile) ? JSON.parse(readFileSync(passwordsFile, 'utf8')) : {});
+function readPasswords({ passwordsFile }) {
+  const text = existsSync(passwordsFile) ? readFileSync(passwordsFile, 'utf8') : '{}';
+  try {
+    return JSON.parse(text);
+  } catch {
+    // The parser's own message quotes the file.
+    throw new MissingSecrets(
+      `${passwordsFile} is damaged. Restore it from your backup, or delete it and clear the data: npm start -- --reset`,
+    );
+  }
+}
+
 const writePasswords = ({ passwordsFile }, known) => replaceFile(passwordsFile, `${JSON.stringify(known, undefined, 2)}\n`);
 
 /**

@@ -39,6 +39,12 @@ describe('a data folder that ran with issuers and servers of yours', () => {
     expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, DATABASE_URL')]);
   });
 
+  test('nor by damaged passwords, of which it says what to do', () => {
+    writeFileSync(layout.passwordsFile, '{"postgres": secret');
+    expect(() => refuseForgottenSettings(layout, {})).toThrow(/passwords\.json is damaged\. Restore/);
+    clearDataFolder(layout);
+  });
+
   test('nor by a restore on another machine', () => {
     const restored = dataLayout({ SAFEGUARD_DATA: join(layout.root, 'elsewhere') });
     makeDataFolder(restored);

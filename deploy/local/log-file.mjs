@@ -2,7 +2,7 @@
  * A service writes its log into a file by itself; we only read along. With a pipe between, a service whose supervisor was
  * killed would never end: its logger tries for ever to hand its last lines to a reader that is gone.
  */
-import { copyFileSync, fstatSync, openSync, readSync, truncateSync } from 'node:fs';
+import { copyFileSync, fstatSync, ftruncateSync, openSync, readSync } from 'node:fs';
 
 const LOOK_EVERY_MS = 100;
 const LARGEST_LOG = 20 * 1024 * 1024;
@@ -22,6 +22,7 @@ export class LogFile {
 
   /** Hands on what was written since the last look; keeps the last file as `.1` once it is large. */
   drain() {
+    if (fstatSync(this.fd).size < this.#offset) this.#offset = 0; // emptied by hand
     const piece = Buffer.alloc(PIECE);
     for (let read = readSync(this.fd, piece, 0, PIECE, this.#offset); read > 0; read = readSync(this.fd, piece, 0, PIECE, this.#offset)) {
       this.#offset += read;
@@ -35,7 +36,7 @@ export class LogFile {
       } catch (error) {
         this.onLine(`The log is begun anew without a copy of the old one: ${error.code}`); // on a full disk it must go all the more
       }
-      truncateSync(this.path);
+      ftruncateSync(this.fd); // its name may be gone, or another file's
       this.#offset = 0;
     }
   }

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, fstatSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { until } from '@safeguard/testing';
@@ -46,6 +46,19 @@ describe('the log of a service', () => {
     log.drain();
     expect(lines).toHaveLength(21 * 1_024 + 1);
     expect(lines.at(-1)).toBe('after');
+  });
+
+  test('is begun anew also where somebody has deleted it', () => {
+    rmSync(path);
+    appendFileSync(log.fd, `${'x'.repeat(1_023)}\n`.repeat(21 * 1_024));
+    log.drain();
+    expect(fstatSync(log.fd).size).toBe(0);
+  });
+
+  test('is still shown where somebody has emptied it', () => {
+    writeFileSync(path, 'after\n');
+    log.drain();
+    expect(lines).toEqual(['after']);
   });
 
   test('is begun anew also where no copy of it can be kept', () => {

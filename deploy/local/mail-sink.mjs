@@ -1,12 +1,19 @@
 /** The mail host of `npm start`: takes every message, sends none on, keeps each as it came (.eml) and to open in a browser (.html). */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { simpleParser } from 'mailparser';
 import { SMTPServer } from 'smtp-server';
 
 const LARGEST_MESSAGE = 5 * 1024 * 1024;
+
+/** The server only notes that its limit is passed, and reads on. */
+async function wholeMessage(stream) {
+  const chunks = [];
+  for await (const chunk of stream) if (!stream.sizeExceeded) chunks.push(chunk);
+  if (stream.sizeExceeded) throw Object.assign(new Error('The message is too large'), { responseCode: 552 });
+  return Buffer.concat(chunks);
+}
 
 export async function startMailSink({ port, host = '127.0.0.1', folder, onMail = () => undefined }) {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -27,7 +34,7 @@ export async function startMailSink({ port, host = '127.0.0.1', folder, onMail =
     size: LARGEST_MESSAGE,
     onData(stream, _session, done) {
       // What cannot be kept, on a full disk, is refused for now, and its sender tries again.
-      buffer(stream)
+      wholeMessage(stream)
         .then(keep)
         .then(() => done(), done);
     },

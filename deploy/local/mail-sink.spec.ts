@@ -4,13 +4,15 @@ import { join } from 'node:path';
 import { createTransport } from 'nodemailer';
 import { startMailSink } from './mail-sink.mjs';
 
-test('a mail that cannot be written is refused for now, and the host lives to take it later', async () => {
+test('a mail that cannot be written is refused for now, one that is too large for good, and the host lives on', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mail-'));
   const { port, stop } = await startMailSink({ port: 0, folder });
-  const send = () => createTransport({ host: '127.0.0.1', port }).sendMail({ from: 'a@example.org', to: 'b@example.org', text: 'News.' });
+  const send = (text = 'News.') =>
+    createTransport({ host: '127.0.0.1', port }).sendMail({ from: 'a@example.org', to: 'b@example.org', text });
   rmSync(folder, { recursive: true });
   await expect(send()).rejects.toMatchObject({ responseCode: 450 });
   mkdirSync(folder);
+  await expect(send(`${'x'.repeat(63)}\n`.repeat(90_000))).rejects.toMatchObject({ responseCode: 552 });
   await send();
   expect(readdirSync(folder)).toHaveLength(2);
   await stop();

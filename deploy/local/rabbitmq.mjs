@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -239,7 +240,8 @@ async function writePid(dataDir, name, child, mark) {
     child.once('spawn', resolve);
     child.once('error', reject);
   });
-  writeFileSync(join(dataDir, `${name}.json`), JSON.stringify({ pid: child.pid, mark }), { mode: 0o600 });
+  // On a full disk it runs all the same, and has to be watched.
+  await writeFile(join(dataDir, `${name}.json`), JSON.stringify({ pid: child.pid, mark }), { mode: 0o600 }).catch(() => undefined);
 }
 
 /** A busy or slow machine takes a minute; one that ends is noticed at once. */
