@@ -17,6 +17,7 @@ export class DatabaseSource implements LogSource {
 
   static async open(url: string): Promise<DatabaseSource> {
     const client = new pg.Client({ connectionString: url });
+    client.on('error', () => undefined); // the next query rejects; uncaught, it would end the command with the code of a finding
     await client.connect();
     await client.query("SET TimeZone = 'UTC'; SET DateStyle = 'ISO, MDY'");
     await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT set_config('app.roles', 'auditor', true)");

@@ -130,6 +130,13 @@ describe('changes made by a superuser', () => {
     expect(await findingsIn([kept])).toEqual([]);
   });
 
+  test('a lost connection fails the look, and is no crash that would pass for a finding', async () => {
+    const source = await DatabaseSource.open(`${log.database.superUrl}?application_name=cut-off`);
+    await log.outside.query(`SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE application_name = 'cut-off'`);
+    await expect(verifyLog(source, { log: log.keys.verifiers, witnesses: [] }, [], () => undefined)).rejects.toThrow(/connection/i);
+    await source.close();
+  });
+
   test('an exported log is verified without the database, and a changed byte in it is named', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'audit-export-'));
     const database = await DatabaseSource.open(log.database.superUrl);
