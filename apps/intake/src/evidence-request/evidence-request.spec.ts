@@ -95,6 +95,16 @@ async function fill(
   for (const [field, value] of Object.entries(fields)) sending.field(field, value);
   return file === undefined ? sending : sending.attach('file', file, name);
 }
+function whileFileIsOnTheWay(happens: () => Promise<unknown>): void {
+  const files = intake.app.get(ReceivedFiles);
+  const receive = files.receive.bind(files);
+  const overtaken: typeof receive = async (...sent) => {
+    const file = await receive(...sent);
+    await happens();
+    return file;
+  };
+  mock.method(files, 'receive', overtaken, { times: 1 });
+}
 const evidenceOf = async ({ caseRef }: Registered, kind = 'EV-17'): Promise<Record<string, unknown>[]> =>
   (
     await intake.outside.query<Record<string, unknown>>(
@@ -211,6 +221,15 @@ describe('her own yes lets nobody ask the State of origin', () => {
       expect(await evidenceOf(of, 'EV-04')).toContainEqual(expect.objectContaining({ outcome: 'adverse', persons: [of.personRef] }));
       await says(false);
       expect((await show(other.link)).status).toBe(410);
+    });
+
+    test.each([
+      ['favourable', 410],
+      ['adverse', 200],
+    ])('also while the file of an answer is on the way: %s gets %i', async (outcome, status) => {
+      const { of, link } = await ward();
+      whileFileIsOnTheWay(() => change(of, { evidence: [removal()] }));
+      expect((await fill(link, { ...signed(of), outcome }, pdf('late'))).status).toBe(status);
     });
 
     test('nor is that State heard once she seeks asylum', async () => {
@@ -721,14 +740,7 @@ test.each([
 ])('a link that ends while its file is on the way (%s) says so, and nothing stays', async (path, body) => {
   const of = await registered();
   const { link, requestId } = await ask(of);
-  const files = intake.app.get(ReceivedFiles);
-  const receive = files.receive.bind(files);
-  const overtaken: typeof receive = async (...sent) => {
-    const file = await receive(...sent);
-    await intake.act('sara.senior', of, path.replace(':id', requestId), body);
-    return file;
-  };
-  mock.method(files, 'receive', overtaken, { times: 1 });
+  whileFileIsOnTheWay(() => intake.act('sara.senior', of, path.replace(':id', requestId), body));
   expect(await fill(link, signed(of), pdf('late'))).toMatchObject({ status: 410, text: (await show(link)).text });
   expect(await evidenceOf(of)).toEqual([]);
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);

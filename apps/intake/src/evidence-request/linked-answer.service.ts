@@ -200,7 +200,9 @@ export class LinkedAnswerService {
         if (request?.authority !== caller.organisation) throw new LinkOver('revoked');
         const refusal = linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
-        if (asked.isAdverseOnly && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
+        const isFavourable = answered.some(({ outcome }) => outcome !== 'adverse');
+        if (isFavourable && (asked.isAdverseOnly || (await obstacleToAsking(tx, request, asked.persons)) !== null))
+          throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
         if (isForAnotherPlan(answered, sealed, await currentFacts(tx, standing.returnId), standing.current?.window ?? null))
           throw new LinkOver('revoked');

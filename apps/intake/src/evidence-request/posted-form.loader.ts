@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import type { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
 import type { BusboyFileStream, BusboyInstance } from '@fastify/busboy';
 import { Problem } from '@safeguard/platform';
@@ -75,7 +76,7 @@ export async function readForm<File>(body: Readable, contentType: string, take: 
     await new Promise<void>((resolve, reject) => {
       parser.on('finish', resolve);
       parser.on('error', reject);
-      body.on('error', reject);
+      finished(body).catch(reject); // also where it broke off before now
       body.pipe(parser);
     });
   } catch (error) {
