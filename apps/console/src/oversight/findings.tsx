@@ -1,7 +1,7 @@
 import { Button, Checkbox, List, SimpleGrid, Stack, Text, Title } from '@mantine/core';
 import { EVIDENCE_ISSUERS, OWN_ACCOUNT } from '@safeguard/vocabulary/evidence';
 import { ENTERS_FINDINGS_OF, FACTS } from '@safeguard/vocabulary/facts';
-import { WARNINGS } from '@safeguard/vocabulary/warnings';
+import { MAY_HAPPEN_AGAIN, WARNINGS } from '@safeguard/vocabulary/warnings';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -122,6 +122,7 @@ function FactsOfTheirs({
       }}
     >
       <Stack>
+        {theirs.some((fact) => isWarning(fact) && !MAY_HAPPEN_AGAIN.includes(fact)) && <Text fw={600}>{t('findings.again')}</Text>}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <Said
             // What was asked in vain stays in sight: somebody may find it out.

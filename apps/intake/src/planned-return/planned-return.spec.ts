@@ -1320,6 +1320,15 @@ describe('evidence', () => {
       },
     );
 
+    test('the log, which outlasts her, does not name a danger that is taken back', async () => {
+      const { caseRef } = await registered();
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      await says(caseRef, { facts: { threatsReceived: 'yes' } }, 'konrad.counsellor');
+      const answer = { facts: { threatsReceived: 'no' }, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] };
+      expect(await says(caseRef, answer, 'sara.senior')).toMatchObject({ changed: true });
+      expect(JSON.stringify(await rows('SELECT detail FROM audit_entry WHERE subject = $1', [caseRef]))).not.toContain('threatsReceived');
+    });
+
     test('only a danger has happened again, and by the word of who may enter it', async () => {
       const { caseRef } = await registered();
       await invite(caseRef, 'konrad.counsellor', 'counsellor');
@@ -2054,6 +2063,16 @@ describe('an answer that a case system repeats', () => {
       };
     return { caseRef, sync: by({ machine: true }), enter: by({}) };
   }
+
+  test('is none to the threat of the afternoon, with the assessment of the morning', async () => {
+    const { sync } = await synced({ threatsReceived: 'yes' });
+    const paper = { kind: 'EV-01', outcome: 'favourable', basis: 'shown', issuerRole: 'assessor', validFrom: today(), document: 'A 1' };
+    const whole = { facts: { assessmentStatus: 'done' }, evidence: [paper] };
+    expect(await sync(whole)).toMatchObject(whole.facts);
+    expect(await sync({ ...whole, happenedAgain: ['threatsReceived'] })).toMatchObject({ assessmentStatus: 'outdated' });
+    expect(await sync(whole)).toMatchObject([{ rule: 'new-danger' }]);
+    expect(await sync({ ...whole, evidence: [{ ...paper, document: 'A 2' }] })).toMatchObject(whole.facts);
+  });
 
   test('is none to a new decision and keeps no bad news out, until it is named as answered anew', async () => {
     const { sync, enter } = await synced({ returnDecision: 'annulled', appealStatus: 'exhausted' });

@@ -141,10 +141,12 @@ function sayingOf({ kind, outcome, basis, issuerRole, validFrom, validUntil, saf
 
 const whoIs = (issuer: Issuer | undefined) => issuer && [issuerIdentity(issuer), issuer.partnerId];
 
-/** A finding is heard every time, and a paper of today may be a second one, made after a change of this morning. */
+/** A finding is heard every time, and what a person files of today may be a second paper, made after a change of this morning. */
 async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, caller: Caller, vault: CaseVault | undefined) {
   const sent = papersSent({ file, patch });
-  const sayings = new Set(sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && validFrom < today).map(sayingOf));
+  const sayings = new Set(
+    sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && (validFrom < today || caller.machine)).map(sayingOf),
+  );
   if (sayings.size === 0) return [];
   const alike = new Map(file.evidence.filter((kept) => sayings.has(sayingOf(kept))).map((kept) => [kept.evidenceId, sayingOf(kept)]));
   if (alike.size === 0) return [];

@@ -706,9 +706,9 @@ test.each([
   expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
 });
 
-test('threats that happened again halt her other file each time, although it knows of the first', async () => {
+test.each(['yes', 'unknown'])('threats that happened again halt her other file each time, which says %s', async (threatsReceived) => {
   const body = { persons: [{ identity: somebody() }], facts: { threatsReceived: 'yes' } };
-  const [one, other] = [await register(body), await register(body)];
+  const [one, other] = [await register(body), await register({ ...body, facts: { threatsReceived } })];
   for (const revision of [1, 2]) {
     await review('sara.senior', other, (await view(other)).relatedFiles);
     expect((await view(other)).halts).toEqual([]);
