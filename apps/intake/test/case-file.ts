@@ -46,6 +46,8 @@ export interface Given {
   readonly ownWish?: boolean;
   readonly safeguards?: ReviewedSafeguards;
   readonly level?: 'standard' | 'elevated' | 'high' | 'critical';
+  readonly destinationLevel?: string;
+  readonly individualLevel?: string;
   readonly child?: boolean;
   readonly factors?: readonly string[];
   readonly organisation?: string;
@@ -166,7 +168,7 @@ export async function addReview(
   await projections.query(
     `INSERT INTO risk_review (review_id, return_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
        destination_level, individual_level, overall_level, factors, child, safeguards, received_at)
-     VALUES ($1, $2, $3, $4, coalesce($5, guard_now()), guard_now() + $6::interval, 1, repeat('a', 64), $7, 'moderate', 'low', $8, $9, $10, $11, now())`,
+     VALUES ($1, $2, $3, $4, coalesce($5, guard_now()), guard_now() + $6::interval, 1, repeat('a', 64), $7, $12, $13, $8, $9, $10, $11, now())`,
     [
       reviewId,
       file.returnId,
@@ -179,6 +181,8 @@ export async function addReview(
       given.factors ?? [],
       given.child ?? false,
       given.safeguards ?? safeguards({ child: given.child === true }),
+      given.destinationLevel ?? 'moderate',
+      given.individualLevel ?? 'low',
     ],
   );
   return reviewId;

@@ -1037,6 +1037,8 @@ describe('carrying an approval on (ruling 15)', () => {
     ['opens a safeguard', { safeguards: safeguards({ open: ['SG-22'] }) }],
     ['opens an advisory safeguard that nobody answered', { safeguards: safeguards({ open: [{ code: 'SG-33', effect: 'advisory' }] }) }],
     ['raises the level', { level: 'elevated' }],
+    ['raises only that of the destination', { destinationLevel: 'high' }],
+    ['raises only her own', { individualLevel: 'moderate' }],
     ['finds a child', { child: true }],
   ])('an additive revision whose review %s suspends', async (_, worse) => {
     const file = await given();
