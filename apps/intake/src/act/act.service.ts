@@ -16,13 +16,11 @@ import { insertAct, insertEffect } from './act.queries.js';
 import type { EffectTable } from './act.queries.js';
 import { actingRole } from './acting-role.js';
 import type { ActKind } from './act-kind.js';
+import { namingOnly } from './named-facts.js';
 import { needsDocument } from './plausible-record.js';
 
 /** Parts of a payload that end with the person: the log, which stays, holds commitments to them where the case is open. */
 const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
-
-/** Parts of a payload that list facts (a companion's as `fact:personRef`), of which the log leaves out the special ones. */
-const NAMING = ['changed', 'happenedAgain', 'repeated', 'unsaid', 'answeredByPaper', 'revived'];
 
 /** Acts of which the latest word counts. Of others the log does not say when they happened: the day of a death would tell who it was. */
 const TIMED: readonly ActKind[] = ['record-consent', 'recheck', 'choose-service', 'notify', 'revise', 'add-evidence'];
@@ -161,13 +159,10 @@ function writtenIn({ reasons, details, text }: NewAct): ActText | undefined {
 }
 
 function loggedPayload(payload: Readonly<Record<string, unknown>>, vault: CaseVault | undefined): object {
-  const named = NAMING.map(
-    (part) => [part, (payload[part] as readonly string[] | undefined)?.filter((name) => !isSpecial(name.replace(/:.*/, '')))] as const,
-  );
+  // What an objection is about decides what answers it, so the verifier compares all of it.
+  const logged = { ...namingOnly(payload, (fact) => !isSpecial(fact)), about: payload['about'] };
   const [ending, staying] = [true, false].map((ends) =>
-    Object.entries<unknown>({ ...payload, ...Object.fromEntries(named) }).filter(
-      ([name, value]) => value !== undefined && ENDING.includes(name) === ends,
-    ),
+    Object.entries<unknown>(logged).filter(([name, value]) => value !== undefined && ENDING.includes(name) === ends),
   ) as [[string, unknown][], [string, unknown][]];
   const committed = vault === undefined ? [] : ending.map(([name, value]) => [name, vault.commitment(name, value)] as const);
   return {

@@ -9,8 +9,11 @@ const KNOWN_TO_ALL: readonly string[] = ['returnBasis', 'destinationCountry', 'd
 export type PersonShown = Pick<CodedPerson, 'personRef' | 'role' | 'relation' | 'ageBand'> & Partial<CodedPerson>;
 
 /** What somebody is shown who does not see the whole file: the facts that are theirs to establish, and where the return leads. */
+export const isKnownTo = (name: string, roles: readonly string[]): boolean =>
+  KNOWN_TO_ALL.includes(name) || factsNotTheirs([name], roles).length === 0;
+
 export function factsOfTheirs(facts: Readonly<Record<string, unknown>>, roles: readonly string[]): Record<string, unknown> {
-  const names = Object.keys(facts).filter((name) => KNOWN_TO_ALL.includes(name) || factsNotTheirs([name], roles).length === 0);
+  const names = Object.keys(facts).filter((name) => isKnownTo(name, roles));
   return Object.fromEntries(names.map((name) => [name, facts[name]]));
 }
 

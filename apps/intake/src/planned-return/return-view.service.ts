@@ -11,7 +11,7 @@ import { marksOf } from '../act/marks.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { standingObjections } from '../clearance/clearance.js';
 import { consentObstacles } from '../decision/signing.service.js';
-import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
+import { factsOfTheirs, isKnownTo, personOfTheirs } from '../facts/who-may-set.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { retractableBy } from '../retraction/retractable.service.js';
 import { stopsOf } from '../stop/standing-stops.service.js';
@@ -161,7 +161,7 @@ function view(
     openSafeguards: openView(standing, derived),
     travelWindow,
     facts: seesAll ? facts : factsOfTheirs(facts, roles),
-    asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || fact in factsOfTheirs({ [fact]: null }, roles)),
+    asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || isKnownTo(fact, roles)),
     persons: (detail?.persons ?? []).map((person) => (seesAll ? person : personOfTheirs(person, roles))),
     evidence: detail === undefined ? [] : evidenceViews(detail, texts),
     hints: own ? (detail?.hints ?? []) : [],

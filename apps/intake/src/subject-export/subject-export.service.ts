@@ -8,6 +8,7 @@ import type { Language } from '@safeguard/pages';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { namingOnly } from '../act/named-facts.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { EvidenceFileService } from '../evidence-file/evidence-file.service.js';
 import { FileDamaged } from '../evidence-file/file-seal.js';
@@ -165,7 +166,11 @@ export class SubjectExportService {
       ...(await this.heldByOthers(caseRef, subject)),
       history: history
         .filter((entry) => isInHistoryOf(subject, entry, actsAboutOthers))
-        .map((entry) => ({ ...entry, ...words.get(entry.id) })),
+        .map((entry) => ({
+          ...entry,
+          changed: namingOnly(entry.changed, (_, of) => of === undefined || of === subject.personRef),
+          ...words.get(entry.id),
+        })),
     };
     return { caseRef, record, lists };
   }

@@ -200,6 +200,19 @@ test('a companion is given a scan whose record was taken back and made anew, unl
   expect((await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`)).match(/\w+\.pdf/g)).toEqual(['his.pdf']);
 });
 
+test('her history does not say what was found of a companion', async () => {
+  const child = { role: 'accompanying', relation: 'child', ageBand: '0-11', bestInterestsOutcome: 'against-return' };
+  const { body } = await intake.post('olga.officer', '/api/returns', { persons: [{ role: 'principal', ageBand: '21-29' }, child] });
+  expect(body.errors).toBeUndefined();
+  await invite(body.caseRef, 'gabor.guardian');
+  const facts = { bestInterestsOutcome: 'against-return' };
+  await intake.send('patch', 'gabor.guardian', `/api/returns/${body.caseRef}`, { facts }, { revision: 1 });
+  expect(await textAt('olga.officer', `${body.caseRef}/timeline`)).toContain('bestInterestsOutcome:');
+  expect(await textAt('dina.dpo', `${body.caseRef}/subject-export?persons=${body.persons[0].personRef}`)).not.toContain(
+    'bestInterestsOutcome:',
+  );
+});
+
 test('nor is she told who else is of her party and how their returns stand', async () => {
   const register = async (party: object) => (await intake.post('olga.officer', '/api/returns', { party })).body.caseRef as string;
   const other = await register({ kind: 'companions' });

@@ -69,3 +69,23 @@ test.each(['guardian', 'representative', 'dpo'] as const)('why a file is held is
   for (const kind of ['hold-file', 'release-file'])
     expect(visibleEntry({ ...entry, kind }, reader('authority-north', role)).reasons).toBeNull();
 });
+
+test('who is not shown a fact, the review or the support on the case does not learn them from its history', () => {
+  const entries = [
+    {
+      ...entry,
+      changed: { changed: ['disclosures', 'asylumStatus', 'travelWindow'], happenedAgain: ['gaveInformation', 'threatsReceived'] },
+    },
+    { ...entry, changed: { about: ['appealStatus'], repeated: ['asylumStatus:of-her-child'] } },
+    { ...entry, source: 'review', changed: { revision: 2, level: 'high' } },
+    { ...entry, source: 'support', changed: { revision: 2, services: ['SV-25'] } },
+  ] as const;
+  const seenBy = (role: 'counsellor' | 'representative') => entries.map((each) => visibleEntry(each, reader('legal-aid', role)).changed);
+  expect(seenBy('representative')).toEqual(entries.map(({ changed }) => changed));
+  expect(seenBy('counsellor')).toEqual([
+    { changed: ['travelWindow'], happenedAgain: ['threatsReceived'] },
+    { about: [], repeated: [] },
+    { revision: 2 },
+    { revision: 2 },
+  ]);
+});

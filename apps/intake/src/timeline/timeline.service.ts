@@ -6,8 +6,10 @@ import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safegu
 import { Clock } from '@safeguard/platform';
 import { isSaidOfJourney } from '../act/act-kind.js';
 import type { ActKind } from '../act/act-kind.js';
+import { namingOnly } from '../act/named-facts.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { PARTICULARS } from '../arrival/particulars.js';
+import { isKnownTo } from '../facts/who-may-set.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { mayBeRetractableBy, retractableBy } from '../retraction/retractable.service.js';
 import type { TimelineEntry } from './timeline-entry.js';
@@ -100,8 +102,19 @@ function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 
 const readsDocument = ({ organisation }: Pick<TimelineEntry, 'organisation'>, reader: TimelineReader): boolean =>
   organisation === reader.organisation || isShown('timeline.document', reader.roles);
 
-const withoutParticulars = ({ changed }: TimelineEntry): TimelineEntry['changed'] =>
-  Object.fromEntries(Object.entries(changed).filter(([name]) => !PARTICULARS.includes(name)));
+/** What other services say, and the view that shows it on the case. A counsellor may work for the partner that a report is about. */
+const OF_VIEWS = [
+  { source: 'review', view: 'return.review', parts: ['level'] },
+  { source: 'support', view: 'return.support', parts: ['services'] },
+  { source: 'arrival', view: 'return.support', parts: PARTICULARS },
+] as const;
+
+/** No more than the case shows the same reader. */
+function visibleChanges({ source, changed }: TimelineEntry, { roles }: TimelineReader): TimelineEntry['changed'] {
+  const hidden = OF_VIEWS.flatMap((of) => (of.source === source && !isShown(of.view, roles) ? of.parts : []));
+  const shown = Object.fromEntries(Object.entries(changed).filter(([name]) => !hidden.includes(name)));
+  return isShown('return.all-facts', roles) ? shown : namingOnly(shown, (fact) => fact !== 'disclosures' && isKnownTo(fact, roles));
+}
 
 /** What a reader sees of an entry, as the policy's views say. Accounts are named to their own organisation only. */
 export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): TimelineEntry {
@@ -109,8 +122,7 @@ export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): Time
   const isRead = readsText(entry, reader);
   return {
     ...entry,
-    // A counsellor may work for the partner that the report is about.
-    changed: entry.source === 'arrival' && !isShown('return.support', reader.roles) ? withoutParticulars(entry) : entry.changed,
+    changed: visibleChanges(entry, reader),
     recordedBy: own ? entry.recordedBy : null,
     document: readsDocument(entry, reader) ? entry.document : null,
     reasons: isRead ? entry.reasons : null,
