@@ -273,6 +273,8 @@ sparesNarrowly: true
 # A region is lowered only from the level that was judged, and after a warning only by a later note on itself. That a past crisis
 # spared a place does not count beside a doubt of it.
 reassuresNarrowly: true
+# A crisis overtakes assessments up to the day on which it last reached the place, however long before it began elsewhere.
+overtakesOnReaching: true
 # An entry that is not a no, and what raises a region, counts so many days before its first: a departure is recorded up to 12 hours
 # ahead, and a journey takes up to 72.
 againstAheadDays: 4

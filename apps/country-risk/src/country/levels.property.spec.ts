@@ -310,7 +310,7 @@ describe('flags of a profile', () => {
   test('an assessment that fell with a crisis does not rise again when the crisis is over', () => {
     const over = [entry({ until: '2026-02-10' }), entry({ flag: 'regionAffected', from: '2026-02-03', until: '2026-02-10' })];
     expect(flags(over).flags).toMatchObject({ crisisEvent: 'no', regionAffected: 'no' });
-    expect(flags(over).crisisSince).toBe('2026-02-01');
+    expect(flags(over).crisisSince).toBe('2026-02-03');
     const spared = entry({ flag: 'regionAffected', value: 'no', from: '2026-02-01' });
     expect(flags([over[0]!, spared, entry({ flag: 'regionAffected', from: '2026-02-20' })]).crisisSince).toBeNull();
   });
@@ -321,11 +321,19 @@ describe('flags of a profile', () => {
     const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-02-25' });
     expect(flags([over, spared]).crisisSince).toBeNull();
     const doubt = entry({ flag: 'regionAffected', value: 'unknown', from: '2026-02-05' });
-    expect(flags([over, spared, doubt]).crisisSince).toBe('2026-02-01');
+    expect(flags([over, spared, doubt]).crisisSince).toBe('2026-02-05');
     expect(flags([over, spared, { ...doubt, until: '2026-02-07' }, { ...doubt, from: '2026-02-20' }]).crisisSince).toBeNull();
     expect(flags([over, spared], '2026-03-01', 'GE-AJ').crisisSince).toBe('2026-02-01');
     expect(flags([over, { ...spared, from: '2026-01-20' }]).crisisSince).toBe('2026-02-01');
     expect(flags([over, { ...spared, from: '2026-02-02', until: '2026-02-08' }]).crisisSince).toBe('2026-02-01');
+  });
+  test.each(['yes', 'unknown'] as const)('affected %s: a crisis overtakes as of the later day, by older rulebooks its first', (value) => {
+    const since = (from: string, by = rules) => {
+      const said = [entry({ until: '2026-02-20' }), entry({ flag: 'regionAffected', value, from })];
+      return readProfile({ country: 'GE', version: 1, indicators: [], flags: said, notes: [] }, by, '2026-03-01', 'GE-TB').crisisSince;
+    };
+    const { overtakesOnReaching: _, ...older } = rules;
+    expect([since('2026-02-10'), since('2026-01-10'), since('2026-02-10', older)]).toEqual(['2026-02-10', '2026-02-01', '2026-02-01']);
   });
   test('that one crisis spared a region says nothing of the next', () => {
     const flood = entry({ from: '2026-01-05', until: '2026-01-20' });

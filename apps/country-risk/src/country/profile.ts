@@ -85,7 +85,7 @@ export interface DestinationReading {
   readonly worseAt?: string;
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
-  /** Day of the latest crisis that touches region or route, which may be to come: assessments dated before it fall (EV-01). */
+  /** Latest day on which a crisis reached region or route, which may be to come: assessments dated before it fall (EV-01). */
   readonly crisisSince: string | null;
   /** Day on which the latest crisis or advisory in force there, or maybe in force, began: what was noted before it says nothing of it (EV-06). */
   readonly crisisNow: string | null;
@@ -261,14 +261,18 @@ function crisisSince(said: readonly FlagEntry[], rules: DestinationRules, today:
   const spared = begun('regionAffected', 'no');
   const doubted = rules.reassuresNarrowly === true ? begun('regionAffected', 'unknown') : [];
   const within = (day: string, { until }: FlagEntry): boolean => until === null || day <= until;
-  const crises = begun('crisisEvent', 'yes').filter((crisis) => {
-    if (touched.some((one) => within(one.from, crisis) && within(crisis.from, one))) return true;
+  const overtaking = begun('crisisEvent', 'yes').flatMap((crisis) => {
     const { until } = crisis;
-    if (until === null || until >= today) return false;
-    if (doubted.some((one) => one.from <= until && within(until, one))) return true;
-    return !spared.some((one) => speaksOf(one, crisis, rules) && within(until, one));
+    const isOver = until !== null && until < today;
+    const reached = [
+      ...touched.filter((one) => within(one.from, crisis) && within(crisis.from, one)),
+      ...doubted.filter((one) => isOver && one.from <= until && within(until, one)),
+    ];
+    // Who assessed while the fighting was elsewhere knew nothing of what it did to this place.
+    if (reached.length > 0) return rules.overtakesOnReaching === true ? [crisis, ...reached] : [crisis];
+    return isOver && !spared.some((one) => speaksOf(one, crisis, rules) && within(until, one)) ? [crisis] : [];
   });
-  return latest(crises.map(({ from }) => from));
+  return latest(overtaking.map(({ from }) => from));
 }
 
 /** Whether a dimension rose to high or extreme, or is a new gap. A gap counts as high, so one that is filled with high is no rise. */

@@ -661,6 +661,15 @@ describe('over HTTP', () => {
     expect((await reading(country, null, '2026-02-02')).crisisSince).toBe(since);
   });
 
+  test('a crisis that reaches a place later overtakes assessments as of that day, and so does its second wave', async () => {
+    const said = { country: 'GY', region: undefined, from: '2026-01-02' };
+    await enterEvent(said);
+    for (const from of ['2026-01-10', '2026-01-20']) {
+      await enterEvent({ ...said, flag: 'regionAffected', from, until: addDays(from, 2) });
+      expect((await reading('GY', null)).crisisSince).toBe(from);
+    }
+  });
+
   const postFor = async (region: string, path: string, body: object, user?: DemoUserName) =>
     (await post(path, body, user, region.slice(0, 2))).body;
   const countDeaths = (region: string, deaths: number, referenceEnd: string) =>

@@ -171,6 +171,8 @@ export interface DestinationRules {
   readonly sparesNarrowly?: boolean;
   /** Absent in rulebooks that let a lowering outlast worse figures or an answered warning, and "not affected" a doubt of it. */
   readonly reassuresNarrowly?: boolean;
+  /** Absent in rulebooks that let an assessment outlive a crisis that began before it and reached the place after it. */
+  readonly overtakesOnReaching?: boolean;
   /** Absent in rulebooks that let an event, or what raises a region, wait for its first day. */
   readonly againstAheadDays?: number;
 }
