@@ -76,6 +76,8 @@ evidence:
     EV-34: [SG-10, SG-15, SG-44, SG-46]
   # Whatever its date, a senior note answers only a worsening that came before it was written.
   worseningByMoment: true
+  # And only an advisory that was entered before it was written.
+  advisoryByMoment: true
 review:
   # T-02, days of validity of a completed review.
   validDays: 30

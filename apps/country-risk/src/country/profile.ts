@@ -79,6 +79,8 @@ export interface DestinationReading {
   readonly warnings?: readonly { readonly region: string | null; readonly dated: string }[];
   /** Day on which the latest non-return advisory in force there, or maybe in force, began or became known; absent where there is none. */
   readonly advisorySince?: string;
+  /** Moment at which the last of those advisories was entered, ISO 8601 in UTC; older versions of a profile do not say. */
+  readonly advisoryAt?: string;
   /** Latest day on which a dimension became worse there, by a change or by the passing of time; absent where none did. */
   readonly worseSince?: string;
   /** The moment of that, ISO 8601 in UTC; where only the day was kept, its end. */
@@ -200,12 +202,16 @@ function speaksOf(spared: FlagEntry, crisis: FlagEntry, rules: DestinationRules)
 }
 
 /** Since when the latest crisis and the latest advisory are in force, sure or not. An advisory may be years old when it becomes known. */
-function inForceSince(inForce: readonly FlagEntry[], rules: DestinationRules): Pick<DestinationReading, 'crisisNow' | 'advisorySince'> {
+function inForceSince(
+  inForce: readonly FlagEntry[],
+  rules: DestinationRules,
+): Pick<DestinationReading, 'crisisNow' | 'advisorySince' | 'advisoryAt'> {
   const of = (code: string): FlagEntry[] => inForce.filter(({ flag, value }) => flag === code && value !== 'no');
   const advisories = rules.notesSpeakNarrowly === true ? of('nonReturnAdvisory') : [];
   const advisorySince = latest(advisories.flatMap(({ from, recordedAt }) => [from, recordedAt?.slice(0, 10) ?? null]));
   const crisisNow = latest([...of('crisisEvent').map(({ from }) => from), advisorySince]);
-  return advisorySince === null ? { crisisNow } : { crisisNow, advisorySince };
+  const advisoryAt = latest(advisories.map(({ recordedAt }) => recordedAt ?? null));
+  return { crisisNow, ...(advisorySince === null ? {} : { advisorySince }), ...(advisoryAt === null ? {} : { advisoryAt }) };
 }
 
 const isAgainst = ({ record }: RegionNote): boolean => record.outcome === 'adverse';

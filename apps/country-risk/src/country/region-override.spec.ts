@@ -16,6 +16,7 @@ import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
 import { LoweringsAgreedAnew1781600100100 } from '../migrations/1781600100100-lowerings-agreed-anew.js';
 import { MIGRATIONS } from '../migrations/index.js';
+import { evidenceOf } from '../review/case-readings.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
@@ -26,7 +27,8 @@ import { ProfileService } from './profile.service.js';
 import { outlasts, readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
 
-const rules = loadRulebook().content.destination;
+const rulebook = loadRulebook();
+const rules = rulebook.content.destination;
 const TODAY = '2026-02-01';
 const value = (indicator: string, amount: number, region: string | null = null, referenceEnd = '2025-12-31'): IndicatorValue => ({
   indicator,
@@ -668,6 +670,19 @@ describe('over HTTP', () => {
       await enterEvent({ ...said, flag: 'regionAffected', from, until: addDays(from, 2) });
       expect((await reading('GY', null)).crisisSince).toBe(from);
     }
+  });
+
+  test('a senior note of the morning does not answer a second advisory of the afternoon', async () => {
+    const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', safeguards: ['SG-13'] } as const;
+    const evidence = [{ ...note, validFrom: TODAY, validUntil: null, writtenAt: `${TODAY}T09:00:00.000Z` }];
+    const file = { facts: {}, evidence, persons: [], travelWindow: null };
+    const afterOneAt = async (time: string) => {
+      clock.set(`${TODAY}T${time}:00Z`);
+      await enterEvent({ country: 'BZ', region: undefined, flag: 'nonReturnAdvisory' });
+      clock.set(`${TODAY}T00:00:00Z`);
+      return evidenceOf(file, await reading('BZ', null), rulebook, TODAY).state('EV-34', 'SG-13');
+    };
+    expect([await afterOneAt('08:00'), await afterOneAt('15:00')]).toEqual(['holds', 'missing']);
   });
 
   const postFor = async (region: string, path: string, body: object, user?: DemoUserName) =>

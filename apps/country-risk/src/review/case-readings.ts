@@ -24,7 +24,9 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
     personsFor: personsConcerned(review.persons, review.facts, rules),
     ...(overtakenBy === null ? {} : { overtakenBy }),
   };
-  const given = withoutEarlierAnswers(withDeterminations(recordsGiven(review, rules), review, today), destination, rules);
+  let given = withDeterminations(recordsGiven(review, rules), review, today);
+  if (rules.worseningByMoment === true) given = withoutEarlierAnswers(given, destination.worseAt, rules.saysNothingOfLaterWorsening);
+  if (rules.advisoryByMoment === true) given = withoutEarlierAnswers(given, destination.advisoryAt, rules.saysNothingOfLaterAdvisory);
   const isAgainst = (kind: string): boolean => new DatedEvidence({ ...asked, records: given }, evidence).isAgainst(kind);
   const onFile = withoutUnknowing(given, rules, isAgainst);
   // A note on the file does not say of which place it speaks: it may be the routine one on the country.
@@ -63,19 +65,19 @@ function answersBefore(day: string | undefined, within: Readonly<Record<string, 
 }
 
 /**
- * A date does not tell whether a note came before a worsening of its day, and it may be tomorrow's. One that does not say when it was
- * written is of the beginning of its day.
+ * A date does not tell whether a note came before a worsening or an advisory of its day, and it may be tomorrow's. One that does not
+ * say when it was written is of the beginning of its day.
  */
 function withoutEarlierAnswers(
   records: readonly EvidenceRecord[],
-  { worseAt }: DestinationReading,
-  { worseningByMoment, saysNothingOfLaterWorsening = {} }: ReadingRules['evidence'],
+  moment: string | undefined,
+  within: Readonly<Record<string, readonly string[]>> = {},
 ): readonly EvidenceRecord[] {
-  if (worseningByMoment !== true || worseAt === undefined) return records;
+  if (moment === undefined) return records;
   return records.map((record) => {
     const { kind, outcome, safeguards, validFrom, writtenAt = `${validFrom}T00:00:00.000Z` } = record;
-    if (safeguards === undefined || outcome === 'adverse' || writtenAt >= worseAt) return record;
-    return { ...record, safeguards: safeguards.filter((code) => saysNothingOfLaterWorsening[kind]?.includes(code) !== true) };
+    if (safeguards === undefined || outcome === 'adverse' || writtenAt >= moment) return record;
+    return { ...record, safeguards: safeguards.filter((code) => within[kind]?.includes(code) !== true) };
   });
 }
 

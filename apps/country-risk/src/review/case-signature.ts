@@ -203,6 +203,7 @@ export function seenOf(destination: DestinationReading, rulebook: Rulebook): str
     destination.advisorySince ?? null,
     ...(rulebook.content.reading.evidence.saysNothingOfLaterWorsening === undefined ? [] : [destination.worseSince ?? null]),
     ...(rulebook.content.reading.evidence.worseningByMoment === true ? [destination.worseAt ?? null] : []),
+    ...(rulebook.content.reading.evidence.advisoryByMoment === true ? [destination.advisoryAt ?? null] : []),
   ]);
   destinations.set(destination, { rulebook, seen });
   return seen;

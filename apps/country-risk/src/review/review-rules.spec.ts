@@ -196,7 +196,7 @@ describe('canonical form and digests', () => {
     const file = (counselled: string, noted: string) =>
       of({ coercionSigns: 'no', detained: 'yes' }, [
         { ...record('EV-13', '2026-05-01'), validFrom: counselled },
-        { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: ['SG-13'] },
+        { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: ['SG-13'], writtenAt: `${noted}T10:00:00.000Z` },
       ]);
     const files = [file('2026-03-05', '2026-03-06'), file('2026-03-06', '2026-03-05'), file('2026-03-06', '2026-03-06')];
     expect(files.map((one) => safeguardOf('SG-13', said, one)?.status)).toEqual(['open', 'open', 'satisfied']);
@@ -229,6 +229,38 @@ describe('canonical form and digests', () => {
   ])('worse at noon: %s with a note of %s, written at %s, is %s', (code, noted, writtenAt, status) => {
     const stored = JSON.parse(canonicalCase(answering(code, noted, writtenAt))) as ReviewCase;
     expect(safeguardOf(code, worse, stored)?.status).toBe(status);
+  });
+
+  test('a second advisory of one day opens SG-13 alone and shares no verdict; an older rulebook goes by the day', () => {
+    const advisory = { flag: 'nonReturnAdvisory', region: null, value: 'yes', source: 's', from: '2025-06-01', until: null } as const;
+    const advised = (...moments: string[]) => {
+      const flags = moments.map((recordedAt) => ({ ...advisory, recordedAt }));
+      return readProfile({ ...profile, flags }, rulebook.content.destination, '2026-03-10', 'GE-TB');
+    };
+    const paper = (kind: EvidenceRecord['kind']) => ({ ...record(kind, '2026-05-01'), validFrom: '2026-03-06' });
+    const file = (time: string) =>
+      of({}, [
+        paper('EV-06'),
+        paper('EV-13'),
+        { ...paper('EV-34'), safeguards: ['SG-10', 'SG-13'], writtenAt: `2026-03-06T${time}:00.000Z` },
+      ]);
+    const twice = advised(MORNING, EVENING);
+    const cases = [
+      [file('12:00'), advised(MORNING)],
+      [file('12:00'), twice],
+      [file('19:00'), twice],
+    ] as const;
+    const statuses = (by: typeof rulebook) =>
+      cases.map(([one, at]) => evaluateReview(one, at, by, '2026-03-10').safeguards.find(({ code }) => code === 'SG-13')?.status);
+    expect(statuses(rulebook)).toEqual(['satisfied', 'open', 'satisfied']);
+    expect(evidenceOf(file('12:00'), twice, rulebook, '2026-03-10').state('EV-34', 'SG-10')).toBe('holds');
+    expect(new Set(cases.map(([one, at]) => verdictKey(signatureOf(one, rulebook, '2026-03-10'), at, rulebook, '2026-03-10'))).size).toBe(
+      3,
+    );
+    const { advisoryByMoment: _, ...evidence } = rulebook.content.reading.evidence;
+    const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
+    expect(statuses(older)).toEqual(['satisfied', 'satisfied', 'satisfied']);
+    expect(seenOf(twice, older)).toBe(seenOf(advised(MORNING), older));
   });
 
   test('a senior note against the return outlasts a worsening', () => {

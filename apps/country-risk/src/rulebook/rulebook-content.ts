@@ -60,6 +60,8 @@ export interface ReadingRules {
     readonly saysNothingOfLaterWorsening?: Readonly<Record<string, readonly string[]>>;
     /** Absent in rulebooks that let every note of the day of a worsening answer it. */
     readonly worseningByMoment?: boolean;
+    /** Absent in rulebooks that let every note of the day of an advisory answer it. */
+    readonly advisoryByMoment?: boolean;
     /** Absent in rulebooks that let an assessment with tomorrow's date outlive a crisis of today. */
     readonly overtakenAsFiled?: boolean;
   };
