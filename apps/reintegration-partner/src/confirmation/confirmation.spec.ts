@@ -1292,6 +1292,19 @@ describe('a promise that rests on nothing any more', () => {
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
   });
 
+  test('a further doubt abroad calls again whoever took on the first; a revision that brings none calls nobody', async () => {
+    const { message, caseRef } = await promised();
+    await service.db.query(`UPDATE support_case SET phase = 'departed'`);
+    for (const [index, change] of [{}, {}, { disability: 'yes' } as const].entries()) {
+      const revised = { ...message.facts, languages: ['ja'], ...change };
+      await service.requested(messageOf(ReturnRevised, { ...message, revision: index + 2, facts: revised }));
+    }
+    expect(await service.rows('SELECT times_doubted FROM confirmation')).toEqual([{ times_doubted: 2 }]);
+    const calls = () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('promise-in-doubt'));
+    await until(() => calls().length === 4);
+    expect(calls().slice(2)).toMatchObject([{ callsAgain: true }, { callsAgain: true }]);
+  });
+
   const housedThen = async (change: object, phase = 'open') => {
     const { message, caseRef, id } = await promised(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
     await service.db.query('UPDATE support_case SET phase = $1', [phase]);

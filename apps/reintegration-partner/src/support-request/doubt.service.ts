@@ -68,7 +68,9 @@ export class DoubtService {
 function alerts(of: SupportCase, { confirmationId, organisation }: ConfirmationRow, at: Date): object[] {
   const { caseRef, authority, need } = of;
   const severity = of.phase === 'departed' ? 'high' : 'warning';
-  const doubt = { code: 'AL-09', severity, caseRef, authority, country: need.country, reasons: ['promise-in-doubt'] } as const;
+  const reasons = ['promise-in-doubt'];
+  // Abroad a doubt may stand for months, and each further one has a ground of its own. Those of one count fall into notification's pause.
+  const doubt = { code: 'AL-09', severity, caseRef, authority, country: need.country, reasons, callsAgain: true } as const;
   const officers = [{ role: 'officer', organisation: authority }];
   return [
     attentionRaised({ ...doubt, dedupeKey: doubtKey(confirmationId, 'partner', severity), audience: answersIn(of, organisation) }, at),
