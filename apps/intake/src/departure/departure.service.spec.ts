@@ -1321,11 +1321,15 @@ describe('a family', () => {
     await until(async () => (await intake.stateOf(file)) === 'arrived');
   };
 
-  test('AL-36: a worry at the arrival of a mother calls people for her child, until that is met', async () => {
+  test('AL-36: a worry at the arrival of a mother calls people for her child, and worse news again, until that is met', async () => {
     const [mother, child] = await withMother();
     for (const file of [mother, child]) await depart(file);
     await arrives(mother, 'concern');
     expect(await calledFor(1, mother, child)).toEqual([[], ['AL-36:not-safe']]);
+    const worse = { caseRef: mother.caseRef, version: 2, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+    await intake.partner.say(messageOf(ConcernRaised, { ...worse, organisation: 'ngo-harbour', safety: 'threatened' }));
+    await until(async () => (await intake.count('stop', child)) === 2);
+    expect(await calledFor(1, child)).toEqual([['AL-36:not-safe', 'AL-36:not-safe:2']]);
     await arrives(child);
     expect(await calledFor(1, child)).toEqual([[]]);
   });

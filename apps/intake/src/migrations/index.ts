@@ -306,6 +306,7 @@ import { TouchedByBoth1782000300100 } from './1782000300100-touched-by-both.js';
 import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-removed-guardian.js';
 import { HappenedAgain1782100000000 } from './1782100000000-happened-again.js';
 import { NoLevelRises1782100400000 } from './1782100400000-no-level-rises.js';
+import { EveryStopCounts1782100300000 } from './1782100300000-every-stop-counts.js';
 
 /** Intake's schema, oldest first. */
 
@@ -615,6 +616,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   YesOfARemovedGuardian1782000400000,
   HappenedAgain1782100000000,
   NoLevelRises1782100400000,
+  EveryStopCounts1782100300000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -116,12 +116,22 @@ const suspendedOnTheWay = (scope: string): Attention => ({
   roles: ['officer', 'monitor'],
 });
 
-function ofJourney({ departure, halts }: CaseStanding, state: ReturnState, at: Date): Attention[] {
+/**
+ * Whoever took on one report of danger has not heard the next. Stops end all together, so their number names the newest. Earlier alerts
+ * stay: were they replaced, each report would put off their going up.
+ */
+function ofDangers({ halts, stored }: CaseStanding, first: Attention): Attention[] {
+  const keys = halts.filter((halt) => halt === 'not-safe').map((_, index) => (index === 0 ? first.key : `${first.key}:${index + 1}`));
+  return keys.filter((key) => key === keys.at(-1) || stored.attention.includes(key)).map((key) => ({ ...first, key }));
+}
+
+function ofJourney(standing: CaseStanding, state: ReturnState, at: Date): Attention[] {
+  const { departure, halts } = standing;
   if (departure === null || (state !== 'departed' && state !== 'departed-outside')) return [];
   return [
     // Critical: had the partner spoken, the alert would be there already and this one change nothing; so nobody may be waiting at all.
     ...(silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : []),
-    ...(halts.includes('not-safe') ? [raise('AL-36', ['not-safe'], { subject: 'not-safe' })] : []),
+    ...ofDangers(standing, raise('AL-36', ['not-safe'], { subject: 'not-safe' })),
     ...halts.filter((halt) => halt === 'authority' || halt === 'destination').map(suspendedOnTheWay),
   ];
 }
@@ -138,7 +148,7 @@ export function attentionOf(standing: CaseStanding, state: ReturnState, judged: 
     ...ofBooking(standing, at),
     ...(standing.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
     ...(standing.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
-    ...(standing.halts.includes('not-safe') ? [raise('AL-41', ['G-08'])] : []),
+    ...ofDangers(standing, raise('AL-41', ['G-08'])),
     ...ofReview(standing, judged),
     ...(state === 'suspended'
       ? [raise('AL-07', standing.approval?.suspension?.causes.filter((code) => /^[A-Za-z0-9-]{1,40}$/.test(code)) ?? [])]

@@ -214,7 +214,7 @@ export interface CaseStanding {
   readonly approval: Approval | null;
   readonly lifts: readonly Lift[];
   readonly objections: readonly Objection[];
-  /** Stops without an end, and orders that suspend the authority or the destination. */
+  /** One for each stop without an end, and orders that suspend the authority or the destination. */
   readonly halts: readonly Halt[];
   /** Who gave those orders: they alone end them. */
   readonly orderedBy: readonly Role[];
