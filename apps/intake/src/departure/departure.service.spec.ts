@@ -1261,7 +1261,7 @@ describe('a family', () => {
       const { rows } = await intake.outside.query<{ attention: string[]; due: boolean | null }>(read, [ids]);
       return rows.every(({ due }) => due !== true) && rows;
     });
-    return settled.map(({ attention }) => attention.filter((key) => key.startsWith('AL-36')));
+    return settled.map(({ attention }) => attention.filter((key) => key.startsWith('AL-36')).map((key) => key.replace(/:\w{12}$/, '')));
   };
   const inOrder = async (first: string): Promise<[CaseFile, CaseFile]> => {
     const [mother, child] = await withMother();
@@ -1291,11 +1291,18 @@ describe('a family', () => {
     },
   );
 
-  test('AL-36: people are called for a mother who went through the gate first, when her child is stopped', async () => {
-    const [mother, child] = await withMother();
+  test('AL-36: people are called for a mother who went through the gate first, for each child that is stopped', async () => {
+    const [mother, child, second] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    for (const each of [child, second]) {
+      await isWithParent(each);
+      await names(each, mother);
+    }
     await depart(mother);
     await intake.act('mona.monitor', child, 'stop', { reasons: 'It is ill.' }, {});
     expect(await intake.alert('AL-36', mother)).toMatchObject({ severity: 'critical', reasons: ['child-stays'] });
+    expect(await calledFor(0, mother)).toEqual([['AL-36:child-stays']]);
+    await intake.act('mona.monitor', second, 'stop', { reasons: 'It is ill too.' }, {});
+    expect(await calledFor(0, mother)).toEqual([['AL-36:child-stays', 'AL-36:child-stays']]);
   });
 
   test.each(['mother', 'child'])(

@@ -19,6 +19,7 @@ import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-stand
 import { AsSheLeft1781300500000 } from '../migrations/1781300500000-as-she-left.js';
 import { ChildAfterUntying1781500410000 } from '../migrations/1781500410000-child-after-untying.js';
 import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
+import { EachChildThatStays1782100300100 } from '../migrations/1782100300100-each-child-that-stays.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 import { RetentionClock } from '../key-store/retention-clock.service.js';
@@ -400,6 +401,7 @@ test('who was taken off a journey is not on it again when the one who stayed on 
     new AsSheLeft1781300500000(),
     new ChildAfterUntying1781500410000(),
     new StandingInParts1781900400000(),
+    new EachChildThatStays1782100300100(),
   ];
   for (const each of [migration, ...later].toReversed()) await each.down(owner as never);
   const before = await takenOff();

@@ -307,6 +307,7 @@ import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-rem
 import { HappenedAgain1782100000000 } from './1782100000000-happened-again.js';
 import { NoLevelRises1782100400000 } from './1782100400000-no-level-rises.js';
 import { EveryStopCounts1782100300000 } from './1782100300000-every-stop-counts.js';
+import { EachChildThatStays1782100300100 } from './1782100300100-each-child-that-stays.js';
 
 /** Intake's schema, oldest first. */
 
@@ -617,6 +618,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HappenedAgain1782100000000,
   NoLevelRises1782100400000,
   EveryStopCounts1782100300000,
+  EachChildThatStays1782100300100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -8,6 +8,8 @@ export interface Parting {
   readonly returnId: string;
   /** A child was cleared without guardian, care arrangement and placement (SG-31, SG-32); a parent as leaving no child (SG-27). */
   readonly reason: 'without-parent' | 'child-stays';
+  /** Tells apart the children who stay, and names no case. */
+  readonly child: string | null;
   /** From when on the other may just not have been recorded yet; null: is known not to come. */
   readonly unrecordedSince: Date | null;
 }
@@ -22,14 +24,16 @@ export const mayBeParted = ({ partyId }: CaseStanding, { state }: DerivedState):
 /** Whether somebody of the family may have left counting on this one. */
 export const mayBeCountedOn = ({ partyId, approval }: CaseStanding): boolean => partyId !== null && approval !== null;
 
+const keyOf = ({ reason, child }: Parting): string => (child === null ? `AL-36:${reason}` : `AL-36:${reason}:${child}`);
+
 /** The same with AL-36 for each parting, or with the time at which it is raised. */
 export function withPartings(derived: DerivedState, partings: readonly Parting[], at: Date): DerivedState {
   const alarmAt = ({ unrecordedSince }: Parting): Date =>
     unrecordedSince === null ? at : new Date(unrecordedSince.getTime() + TIME_TO_RECORD_MS);
-  const reasons = new Set(partings.filter((parting) => alarmAt(parting) <= at).map(({ reason }) => reason));
-  const alerts = [...reasons].map((reason): Attention => ({
+  const reasons = new Map(partings.filter((parting) => alarmAt(parting) <= at).map((parting) => [keyOf(parting), parting.reason]));
+  const alerts = [...reasons].map(([key, reason]): Attention => ({
     code: 'AL-36',
-    key: `AL-36:${reason}`,
+    key,
     severity: ALERTS['AL-36'].severity,
     reasons: [reason],
     dueAt: null,

@@ -64,7 +64,7 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
 
 export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<Parting[]> {
   if (returnIds.length === 0) return [];
-  return tx.query('SELECT return_id AS "returnId", reason, unrecorded_since AS "unrecordedSince" FROM partings_of($1)', [returnIds]);
+  return tx.query('SELECT return_id AS "returnId", reason, child, unrecorded_since AS "unrecordedSince" FROM partings_of($1)', [returnIds]);
 }
 
 /** Parents and children of these who have left become due: whoever acts here may not see their cases. */
