@@ -305,9 +305,9 @@ import { LinkMeetsSignature1782000300000 } from './1782000300000-link-meets-sign
 import { TouchedByBoth1782000300100 } from './1782000300100-touched-by-both.js';
 import { YesOfARemovedGuardian1782000400000 } from './1782000400000-yes-of-a-removed-guardian.js';
 import { HappenedAgain1782100000000 } from './1782100000000-happened-again.js';
-import { NoLevelRises1782100400000 } from './1782100400000-no-level-rises.js';
 import { EveryStopCounts1782100300000 } from './1782100300000-every-stop-counts.js';
 import { EachChildThatStays1782100300100 } from './1782100300100-each-child-that-stays.js';
+import { NoLevelRises1782100400000 } from './1782100400000-no-level-rises.js';
 
 /** Intake's schema, oldest first. */
 
@@ -616,9 +616,9 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   TouchedByBoth1782000300100,
   YesOfARemovedGuardian1782000400000,
   HappenedAgain1782100000000,
-  NoLevelRises1782100400000,
   EveryStopCounts1782100300000,
   EachChildThatStays1782100300100,
+  NoLevelRises1782100400000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
