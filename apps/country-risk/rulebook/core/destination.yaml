@@ -274,6 +274,7 @@ sparesNarrowly: true
 # spared a place does not count beside a doubt of it.
 reassuresNarrowly: true
 # A crisis overtakes assessments up to the day on which it last reached the place, however long before it began elsewhere.
+# What spared the place up to that day counts no more.
 overtakesOnReaching: true
 # An entry that is not a no, and what raises a region, counts so many days before its first: a departure is recorded up to 12 hours
 # ahead, and a journey takes up to 72.

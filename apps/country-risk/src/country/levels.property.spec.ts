@@ -335,6 +335,12 @@ describe('flags of a profile', () => {
     const { overtakesOnReaching: _, ...older } = rules;
     expect([since('2026-02-10'), since('2026-01-10'), since('2026-02-10', older)]).toEqual(['2026-02-10', '2026-02-01', '2026-02-01']);
   });
+  test('that a region was spared counts no more once it was hit, also when that is over', () => {
+    const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' });
+    const hit = entry({ flag: 'regionAffected', region: 'GE-TB', from: '2026-02-10', until: '2026-02-20' });
+    const affected = (...said: (typeof hit)[]) => flags([entry({}), entry({ value: 'no' }), ...said]).flags['regionAffected'];
+    expect([affected(spared), affected(spared, hit), affected({ ...spared, from: '2026-02-21' }, hit)]).toEqual(['no', 'unknown', 'no']);
+  });
   test('that one crisis spared a region says nothing of the next', () => {
     const flood = entry({ from: '2026-01-05', until: '2026-01-20' });
     const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-01-06' });

@@ -201,6 +201,12 @@ function speaksOf(spared: FlagEntry, crisis: FlagEntry, rules: DestinationRules)
   return crisis.from <= spared.from && (crisis.recordedAt ?? '') <= (spared.recordedAt ?? '');
 }
 
+/** That a place was spared does not become true again when what has hit it since is over: somebody has to look anew. */
+function isHitSince(spared: FlagEntry, said: readonly FlagEntry[], today: string): boolean {
+  if (spared.flag !== 'regionAffected' || spared.value !== 'no') return false;
+  return said.some(({ flag, value, from }) => flag === spared.flag && value === 'yes' && spared.from <= from && from <= today);
+}
+
 /** Since when the latest crisis and the latest advisory are in force, sure or not. An advisory may be years old when it becomes known. */
 function inForceSince(
   inForce: readonly FlagEntry[],
@@ -329,7 +335,9 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const said = snapshot.flags
     .map((entry) => aged(entry, rules))
     .filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
-  const entries = said.filter((entry) => isInForce(entry, rules, today));
+  const entries = said.filter(
+    (entry) => isInForce(entry, rules, today) && !(rules.overtakesOnReaching === true && isHitSince(entry, said, today)),
+  );
   const indicators = read.flatMap((dimension) => dimension.indicators);
   const flags = readFlags(entries, rules, indicators);
   flags['profileIncomplete'] = read.some(({ level }) => level === 'unknown') ? 'yes' : 'no';
