@@ -146,6 +146,6 @@ export function concludedAnew(outdated: Facts, before: Facts): FieldProblem[] {
   return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, paper }) => ({
     pointer: `/facts/${fact}`,
     rule: 'new-danger',
-    detail: `a danger or another situation came onto the file after the last ${paper}: this takes a newer one that lasts through the travel window`,
+    detail: `a danger or another situation came onto the file after the last ${paper}: this takes a newer one (of the same day: under its own document) that lasts through the travel window`,
   }));
 }
