@@ -667,7 +667,7 @@ describe('danger that a partner reports', () => {
     await intake.act('sara.senior', file, 'decision', APPROVE);
     await reported(file);
     await reported(file, 2);
-    expect(await intake.count('planned_return', file, `attention @> '{AL-41,AL-41:2}'`)).toBe(1);
+    expect(await intake.count('planned_return', file, `attention @> '{AL-41#2}'`)).toBe(1);
     expect(await view(file)).toMatchObject({ state: 'suspended', haltsForOthers: ['not-safe'], turn: { about: 'not-safe' } });
     expect(codes((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body)).toEqual(['not-safe']);
     expect((await intake.act('sara.senior', file, 'stop/end', REASONS)).status).toBe(403);

@@ -1336,7 +1336,7 @@ describe('a family', () => {
     const worse = { caseRef: mother.caseRef, version: 2, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
     await intake.partner.say(messageOf(ConcernRaised, { ...worse, organisation: 'ngo-harbour', safety: 'threatened' }));
     await until(async () => (await intake.count('stop', child)) === 2);
-    expect(await calledFor(1, child)).toEqual([['AL-36:not-safe', 'AL-36:not-safe:2']]);
+    expect(await calledFor(1, child)).toEqual([['AL-36:not-safe#2']]);
     await arrives(child);
     expect(await calledFor(1, child)).toEqual([[]]);
   });

@@ -10,7 +10,7 @@ import { silentFrom, unrecordedFrom } from './silence.js';
 /** An alert that the record and the time ask for; it clears by itself when its cause is gone. */
 export interface Attention {
   readonly code: AlertCode;
-  /** Code, and subject where one case can raise several: `AL-12:<objectionId>`. Kept short: stored per return. */
+  /** Code, and subject where one case can raise several: `AL-12:<objectionId>`; with `#2` the same said anew. Stored per return. */
   readonly key: string;
   readonly severity: Severity;
   readonly reasons: readonly string[];
@@ -116,13 +116,11 @@ const suspendedOnTheWay = (scope: string): Attention => ({
   roles: ['officer', 'monitor'],
 });
 
-/**
- * Whoever took on one report of danger has not heard the next. Stops end all together, so their number names the newest. Earlier alerts
- * stay: were they replaced, each report would put off their going up.
- */
-function ofDangers({ halts, stored }: CaseStanding, first: Attention): Attention[] {
-  const keys = halts.filter((halt) => halt === 'not-safe').map((_, index) => (index === 0 ? first.key : `${first.key}:${index + 1}`));
-  return keys.filter((key) => key === keys.at(-1) || stored.attention.includes(key)).map((key) => ({ ...first, key }));
+/** Whoever took on one report of danger has not heard the next. One alert for all: a partner can report as often as it likes. */
+function ofDangers({ halts }: CaseStanding, first: Attention): Attention[] {
+  const reports = halts.filter((halt) => halt === 'not-safe').length;
+  if (reports === 0) return [];
+  return [reports === 1 ? first : { ...first, key: `${first.key}#${reports}` }];
 }
 
 function ofJourney(standing: CaseStanding, state: ReturnState, at: Date): Attention[] {

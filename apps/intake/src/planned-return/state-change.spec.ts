@@ -93,3 +93,17 @@ describe('AL-40', () => {
     expect(waitEnded({ ...readyCase(), ...before }, { ...readyCase(), ...after }, NOW).flatMap(({ reasons }) => reasons)).toEqual(expected);
   });
 });
+
+test('however many reports of danger halt a return, they are one alert, which calls again with each and ends with all', () => {
+  const ready = readyCase();
+  const dedupeKey = `AL-41:${ready.caseRef}`;
+  let { stored } = ready;
+  const said = [1, 2, 2, 3, 0].map((reports) => {
+    const standing = { ...ready, stored, halts: Array<'not-safe'>(reports).fill('not-safe') };
+    const { messages, attention } = stateChange(standing, deriveState(standing, NOW), NOW);
+    stored = { ...stored, attention };
+    return messages.filter((message) => 'dedupeKey' in message && String(message.dedupeKey).startsWith('AL-41'));
+  });
+  const call = [{ dedupeKey, callsAgain: true }];
+  expect(said).toMatchObject([call, call, [], call, [attentionOver('AL-41', ready.caseRef, NOW)]]);
+});

@@ -80,10 +80,11 @@ export function countryFor(audience: AttentionRaised['audience'], { current, con
   return elsewhere.some(({ organisation }) => audience.some((each) => each.organisation === organisation)) ? null : destination;
 }
 
-const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
+const alertOf = (key: string): string => key.replace(/#\d+$/, '');
+const dedupeKey = (key: string, caseRef: string): string => `${alertOf(key)}:${caseRef}`;
 
 /**
- * Each is said once, when it begins. So where notification has one that was taken on, word of its end was lost, and it would swallow this
+ * Each is said when it begins or has a further cause. One that was taken on before, or whose end was lost, would swallow this
  * one; unless reintegration-partner raises the same key.
  */
 const callsAgain = (key: string): boolean => key !== 'AL-10' && key !== 'AL-17';
@@ -98,7 +99,9 @@ export const attentionOver = (key: string, caseRef: string, at: Date): Attention
 function attentionMessages(standing: CaseStanding, wanted: readonly Attention[], at: Date): object[] {
   const { caseRef, stored } = standing;
   const raised = wanted.filter(({ key }) => !stored.attention.includes(key));
-  const cleared = stored.attention.filter((key) => !wanted.some((attention) => attention.key === key) && !isLeftToPartners(key, standing));
+  const cleared = stored.attention.filter(
+    (key) => !wanted.some((attention) => alertOf(attention.key) === alertOf(key)) && !isLeftToPartners(key, standing),
+  );
   return [
     ...raised.map(({ code, key, severity, reasons, dueAt, roles }) => {
       const audience = audienceOf(code, standing);
