@@ -29,8 +29,14 @@ export interface Situated {
   readonly onceOtherwise: readonly FactName[];
 }
 
-/** Ours. The grave factors RF-01 to RF-06 and a child along (F-PR-02) for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
-const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...FORCE, dependentChildren: YES };
+/** RF-07. */
+const WITHOUT_PARENT: Dangers = { childSituation: ['separated', 'unaccompanied'] };
+
+/** She proves to be a child (RF-07, RF-18), or one travels along (F-PR-02). Derived, and so nobody's warning. */
+const A_CHILD: Dangers = { isChild: YES, dependentChildren: YES };
+
+/** Ours. The grave factors RF-01 to RF-07 and a child for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
+const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...A_CHILD, ...FORCE };
 const AROUND_BIRTH: Dangers = { pregnancy: ['late', 'recent-birth'] };
 const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, ...AROUND_BIRTH };
 
@@ -52,7 +58,9 @@ const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readon
     dangers: { traffickersCanLocate: YES, debtOutstanding: YES, gaveInformation: YES, organisedNetwork: YES, ostracismRisk: YES },
   },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
-  { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...FORCE } },
+  { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...FORCE } },
+  // SG-31, SG-35: she was heard about going with somebody, and escort and reception were planned for that.
+  { kinds: ['EV-21', 'EV-22'], dangers: WITHOUT_PARENT },
   { kinds: ['EV-08', 'EV-10', 'EV-27'], dangers: FORCE },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
   // SG-28, SG-36: treatment for one ailment says nothing of the next.
@@ -101,6 +109,9 @@ export function dangersAfter(file: Endangered & Situated, facts: Facts, again: r
   );
   return [...held, ...again.map((name) => ({ name, revision: Infinity, on: today, wasUnknown: false }))];
 }
+
+export const bringsChild = ({ newDangers }: Endangered): boolean =>
+  newDangers.some(({ name, revision }) => name in A_CHILD && revision === Infinity);
 
 /** To fill in a blank on the day on which a paper was filed is copying what it says. */
 const isFiledBefore = ({ filed }: Dated, danger: NewDanger): boolean =>

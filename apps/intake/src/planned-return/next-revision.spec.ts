@@ -46,7 +46,7 @@ describe('what is on file', () => {
   const REST = { destinationAdmission: 'national', bestInterestsOutcome: 'for-return', childHeard: 'yes' } as const;
   const papers = [...baselineEvidence(TODAY), { ...baselineEvidence(TODAY)[0]!, kind: 'EV-18', issuerRole: 'panel' } as const];
   const onFile: CaseFile = {
-    facts: baselineFacts({ destinationCountry: 'NG', ...child, exposedGroup: 'yes' }),
+    facts: baselineFacts({ destinationCountry: 'NG', ...child, isChild: 'yes', exposedGroup: 'yes' }),
     disclosures: {},
     disclosedBefore: false,
     persons: [{ ...{ personRef: 'boy', role: 'principal', ageBand: '12-15', gender: 'unknown', travelFitness: 'fit' }, ...REST }],

@@ -26,7 +26,7 @@ import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
 import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
-import { concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
+import { bringsChild, concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
 import type { NewDanger, Situated } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
@@ -220,9 +220,8 @@ export function nextRevision(
     ? asTold
     : prepareRevision({ ...stated, evidence, facts: nextFacts(told, outdated, forGuardian) }, statedNow);
   // Bad news is heard also where the request repeats a conclusion that does not stand.
-  const refusals = isBadNews(file, patch, asTold.revision, added)
-    ? asTold.problems
-    : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
+  const isHeard = bringsChild(endangered) || isBadNews(file, patch, asTold.revision, added);
+  const refusals = isHeard ? asTold.problems : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;
   problems.push(...addedServicesProblems(file.addedServices, listed, facts));

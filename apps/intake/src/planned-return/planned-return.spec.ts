@@ -1338,7 +1338,7 @@ describe('evidence', () => {
         { pointer: '#/happenedAgain/2', rule: 'fact-author' },
       ]);
       const outdating = DANGERS.filter(({ value }) => value === 'yes').map(({ name }) => name);
-      expect(new Set([...MAY_HAPPEN_AGAIN, 'dependentChildren'])).toEqual(new Set(outdating));
+      expect(new Set([...MAY_HAPPEN_AGAIN, 'isChild', 'dependentChildren'])).toEqual(new Set(outdating));
     });
 
     test('SG-23: what she signed while she may have been coerced is not made good by a later counselling', async () => {
@@ -1455,6 +1455,33 @@ describe('evidence', () => {
       await says(caseRef, { evidence: [paper] });
       const { evidence } = (await viewOf(caseRef)) as ReturnView;
       expect(evidence.filter((each) => each.kind === kind).map(({ counts }) => counts)).toEqual([false, true]);
+    });
+
+    const assessedAnew = (...more: object[]) => ({
+      facts: { assessmentStatus: 'done' },
+      evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' }), ...more],
+    });
+    const assessmentAfter = async (caseRef: string, patch: Record<string, unknown>) => {
+      expect(await says(caseRef, patch, 'sara.senior')).toMatchObject({ changed: true });
+      return ((await viewOf(caseRef)) as ReturnView).facts.assessmentStatus;
+    };
+
+    test('RF-07: what was made for a child with her parent is made anew when she is alone', async () => {
+      const facts = baselineFacts({ childSituation: 'with-parent' });
+      const { caseRef } = await registered(baseline({ facts, persons: [{ role: 'principal', ageBand: '12-15' }] }));
+      const papers = [record({ kind: 'EV-18', issuerRole: 'panel' }), record({ kind: 'EV-21', issuerRole: 'guardian' })];
+      await says(caseRef, { evidence: papers });
+      expect(await assessmentAfter(caseRef, { facts: { childSituation: 'unaccompanied' } })).toBe('outdated');
+      expect(await assessmentAfter(caseRef, assessedAnew(...papers, record({ kind: 'EV-22', issuerRole: 'officer' })))).toBe('done');
+      expect((await notCountingAfter(caseRef, {})).sort()).toEqual(['EV-18', 'EV-21', 'EV-22']);
+    });
+
+    test('RF-07, RF-18: who was assessed as an adult is assessed anew as a child', async () => {
+      const { caseRef } = await saying({ assessmentStatus: 'none' });
+      const done = { facts: { assessmentStatus: 'done' } };
+      expect(await assessmentAfter(caseRef, { ...done, persons: [{ role: 'principal', ageBand: '16-17' }] })).toBe('outdated');
+      expect(await says(caseRef, done)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+      expect(await assessmentAfter(caseRef, assessedAnew())).toBe('done');
     });
 
     test('SG-35: papers on the journey do not outlast its escort', async () => {
