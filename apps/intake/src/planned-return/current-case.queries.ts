@@ -4,7 +4,7 @@ import { DOUBTS } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { CARING_ESCORTS, OF_A_JOURNEY } from './made-for-place.js';
-import { DANGERS, SITUATIONS, WEIGHING_PAPERS } from './new-danger.js';
+import { BANDS_OF_A_CHILD, DANGERS, SITUATIONS, WEIGHING_PAPERS } from './new-danger.js';
 import type { NewDanger, Situated } from './new-danger.js';
 
 /** The current revision as it is stored: sealed parts as they are. */
@@ -92,18 +92,26 @@ const SITUATION_VALUES = Object.entries(SITUATIONS).map(([name, values]) => `('$
 const ONCE_OTHERWISE = `SELECT s.name FROM (VALUES ${SITUATION_VALUES.join(', ')}) s (name, new_values)
   WHERE EXISTS (SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.facts ->> s.name <> ALL (s.new_values))`;
 
+const CHILDREN_ALONG = `'$[*] ? (@.role == "accompanying" && (${BANDS_OF_A_CHILD.map((band) => `@.ageBand == "${band}"`).join(' || ')} || @.countsAsChild == "yes")).personRef'`;
+
+/** Each child of `return_revision v` who came beside another, or in the place of one: no fact changed by it. */
+const FURTHER_CHILDREN = `SELECT absent.revision + 1, false, child FROM jsonb_array_elements_text(jsonb_path_query_array(v.persons, ${CHILDREN_ALONG})) child
+  CROSS JOIN LATERAL (SELECT w.revision, w.facts FROM return_revision w
+    WHERE w.return_id = v.return_id AND NOT jsonb_path_query_array(w.persons, ${CHILDREN_ALONG}) ? child ORDER BY w.revision DESC LIMIT 1) absent
+  WHERE d.name = 'dependentChildren' AND absent.facts ->> d.name = d.value`;
+
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not, or the last at which it happened again. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
-      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', news.was_unknown,
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', news.was_unknown, 'child', news.child,
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
-    CROSS JOIN LATERAL ((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown FROM return_revision w
+    CROSS JOIN LATERAL (((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown, NULL AS child FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1)
-      UNION ALL SELECT w.revision, false FROM return_revision w
+      UNION ALL SELECT w.revision, false, NULL FROM return_revision w
       WHERE w.return_id = v.return_id AND (SELECT a.payload -> 'happenedAgain' ? d.name FROM act a WHERE a.act_id = w.act_id)
-      ORDER BY revision DESC, was_unknown LIMIT 1) news
+      ORDER BY revision DESC, was_unknown LIMIT 1) UNION ALL ${FURTHER_CHILDREN}) news
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = news.revision
     WHERE v.revision > 1 AND v.facts ->> d.name = d.value
       AND (d.name <> ALL ('{${Object.keys(SITUATIONS).join(',')}}') OR d.name IN (${ONCE_OTHERWISE})))`;

@@ -1,4 +1,5 @@
-import type { EvidenceKind, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { UNDER_18 } from '@safeguard/contracts';
+import type { CodedPerson, EvidenceKind, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import { GRAVE_FACTORS } from '../facts/grave-facts.js';
 import { hers } from './her-papers.js';
 import type { Dated, Filing, OfPersons, Paper } from './her-papers.js';
@@ -89,6 +90,8 @@ export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FUR
 /** A danger that the file holds, and did not hold from the start or has heard of again since. */
 export interface NewDanger extends Filing {
   readonly name: FactName;
+  /** Of `dependentChildren`: who joined while it was `yes` already. */
+  readonly child?: string | null;
   /** Nobody had said otherwise. */
   readonly wasUnknown: boolean;
   /** What lay on the file when it came, also where that was taken back since; left out while it is being added. */
@@ -99,15 +102,42 @@ export interface Endangered extends OfPersons {
   readonly newDangers: readonly NewDanger[];
 }
 
-/** Those of the file that stay, those that the change to `facts` brings, and those that have happened `again`. */
-export function dangersAfter(file: Endangered & Situated, facts: Facts, again: readonly FactName[], today: string): NewDanger[] {
+/** Also an unknown age: to tell it later, or a birthday in a year that alone is known, brings no further child. */
+export const BANDS_OF_A_CHILD = [...UNDER_18, 'unknown'];
+
+interface Travelling {
+  readonly facts: Facts;
+  readonly persons: readonly CodedPerson[];
+}
+
+const childrenAlong = ({ facts, persons }: Travelling): string[] =>
+  (facts.dependentChildren === 'yes' ? persons : [])
+    .filter(
+      ({ role, ageBand, countsAsChild }) => role === 'accompanying' && (BANDS_OF_A_CHILD.includes(ageBand) || countsAsChild === 'yes'),
+    )
+    .map(({ personRef }) => personRef);
+
+/** Those of the file that stay, those that the change to `next` brings, and those that have happened `again`. */
+export function dangersAfter(
+  file: Endangered & Situated & Travelling,
+  next: Travelling,
+  again: readonly FactName[],
+  today: string,
+): NewDanger[] {
   const mayBeNew = (name: FactName): boolean => !(name in SITUATIONS) || file.onceOtherwise.includes(name);
-  const held = DANGERS.filter(({ name, value }) => facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
+  const held = DANGERS.filter(({ name, value }) => next.facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
     file.facts[name] === value
       ? file.newDangers.filter((danger) => danger.name === name)
       : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined }],
   );
-  return [...held, ...again.map((name) => ({ name, revision: Infinity, on: today, wasUnknown: false }))];
+  const [were, are] = [childrenAlong(file), childrenAlong(next)];
+  const joined = were.length === 0 ? [] : are.filter((child) => !were.includes(child));
+  const now = { revision: Infinity, on: today, wasUnknown: false };
+  return [
+    ...held.filter(({ child }: NewDanger) => child == null || are.includes(child)),
+    ...joined.map((child) => ({ name: 'dependentChildren' as const, child, ...now })),
+    ...again.map((name) => ({ name, ...now })),
+  ];
 }
 
 export const bringsChild = ({ newDangers }: Endangered): boolean =>

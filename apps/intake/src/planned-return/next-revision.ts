@@ -211,7 +211,7 @@ export function nextRevision(
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.
-  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, patch.happenedAgain, today) };
+  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision, patch.happenedAgain, today) };
   const evidence = evidenceOnFile(endangered, added);
   const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
   const forGuardian = agreedAsAdult(file.facts, asTold.revision.facts);

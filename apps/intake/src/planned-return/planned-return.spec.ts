@@ -1484,6 +1484,28 @@ describe('evidence', () => {
       expect(await assessmentAfter(caseRef, assessedAnew())).toBe('done');
     });
 
+    test('F-PR-02: every child that joins is assessed, and none again for a corrected name', async () => {
+      const her = { role: 'principal', ageBand: '30-59' };
+      const child = (given: string) => ({
+        ...{ role: 'accompanying', relation: 'child', ageBand: '0-11' },
+        identity: { names: [{ given, family: 'Joining' }] },
+      });
+      const { caseRef } = await registered(baseline({ persons: [her, child('Mirela')] }));
+      const { personRef } = ((await viewOf(caseRef)) as ReturnView).persons[1]!;
+      const first = { ...child('Mirella'), personRef };
+      const done = { facts: { assessmentStatus: 'done' } };
+      const along = (...others: object[]) =>
+        assessmentAfter(caseRef, { ...done, persons: [her, ...others], act: { reasons: 'As she has told us today.' } });
+      expect(await along(first, { role: 'accompanying', ageBand: '30-59' })).toBe('done');
+      expect(await along(first, child('Arben'))).toBe('outdated');
+      expect(await along(first, { role: 'accompanying' })).toBe('outdated');
+      expect(await along(first)).toBe('done');
+      expect(await along(child('Drita'))).toBe('outdated');
+      expect(await says(caseRef, done)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+      expect(await assessmentAfter(caseRef, assessedAnew())).toBe('done');
+      expect(await assessmentAfter(caseRef, { facts: { otherDebts: 'yes' } })).toBe('done');
+    });
+
     test('SG-35: papers on the journey do not outlast its escort', async () => {
       const { caseRef } = await registered();
       expect(await notCountingAfter(caseRef, { escortType: 'social' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
