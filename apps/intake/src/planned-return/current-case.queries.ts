@@ -44,6 +44,7 @@ interface Row {
   evidence_ends: StoredCase['evidenceEnds'];
   new_dangers: NewDanger[];
   once_otherwise: Situated['onceOtherwise'];
+  once_known: Situated['onceKnown'];
   doubts: Doubt[];
   disclosed_before: boolean;
   is_sealed: boolean;
@@ -92,6 +93,10 @@ const SITUATION_VALUES = Object.entries(SITUATIONS).map(([name, values]) => `('$
 const ONCE_OTHERWISE = `SELECT s.name FROM (VALUES ${SITUATION_VALUES.join(', ')}) s (name, new_values)
   WHERE EXISTS (SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.facts ->> s.name <> ALL (s.new_values))`;
 
+/** Unpacks each earlier revision once, not once for every danger. */
+const ONCE_KNOWN = `SELECT DISTINCT jsonb_object_keys(w.facts - ARRAY(SELECT jsonb_object_keys(v.facts))) FROM return_revision w
+  WHERE w.return_id = v.return_id AND w.revision < v.revision`;
+
 const CHILDREN_ALONG = `'$[*] ? (@.role == "accompanying" && (${BANDS_OF_A_CHILD.map((band) => `@.ageBand == "${band}"`).join(' || ')} || @.countsAsChild == "yes")).personRef'`;
 
 /** Each child of `return_revision v` who came beside another, or in the place of one: no fact changed by it. */
@@ -102,7 +107,9 @@ const FURTHER_CHILDREN = `SELECT absent.revision + 1, false, child FROM jsonb_ar
 
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not, or the last at which it happened again. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
-      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', news.was_unknown, 'child', news.child,
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'child', news.child,
+      'wasUnknown', news.was_unknown AND NOT EXISTS (
+        SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.revision < since.revision AND w.facts ? d.name),
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
@@ -148,7 +155,7 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         ${NEW_DANGERS} AS new_dangers, ARRAY(${ONCE_OTHERWISE}) AS once_otherwise, ${DOUBTS_SO_FAR} AS doubts,
+         ${NEW_DANGERS} AS new_dangers, ARRAY(${ONCE_OTHERWISE}) AS once_otherwise, ARRAY(${ONCE_KNOWN}) AS once_known, ${DOUBTS_SO_FAR} AS doubts,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -193,6 +200,7 @@ function storedCaseOf(row: Row): StoredCase {
     evidenceEnds: row.evidence_ends,
     newDangers: row.new_dangers,
     onceOtherwise: row.once_otherwise,
+    onceKnown: row.once_known,
     doubts: row.doubts,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,

@@ -28,6 +28,8 @@ export interface Situated {
   readonly facts: Facts;
   /** Those of `SITUATIONS` that had another known value in any revision so far. */
   readonly onceOtherwise: readonly FactName[];
+  /** Facts that are unknown now and were known in some revision. */
+  readonly onceKnown: readonly FactName[];
 }
 
 /** RF-07. */
@@ -92,7 +94,7 @@ export interface NewDanger extends Filing {
   readonly name: FactName;
   /** Of `dependentChildren`: who joined while it was `yes` already. */
   readonly child?: string | null;
-  /** Nobody had said otherwise. */
+  /** No revision before it had an answer. */
   readonly wasUnknown: boolean;
   /** What lay on the file when it came, also where that was taken back since; left out while it is being added. */
   readonly papersThen?: readonly Dated[];
@@ -128,7 +130,7 @@ export function dangersAfter(
   const held = DANGERS.filter(({ name, value }) => next.facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
     file.facts[name] === value
       ? file.newDangers.filter((danger) => danger.name === name)
-      : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined }],
+      : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined && !file.onceKnown.includes(name) }],
   );
   const [were, are] = [childrenAlong(file), childrenAlong(next)];
   const joined = were.length === 0 ? [] : are.filter((child) => !were.includes(child));

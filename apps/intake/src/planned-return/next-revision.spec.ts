@@ -59,6 +59,7 @@ describe('what is on file', () => {
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
     onceOtherwise: ['returnBasis', 'travelDocument'],
+    onceKnown: [],
     doubts: [],
     evidenceEnds: {},
     submittedOn: TODAY,

@@ -1506,6 +1506,16 @@ describe('evidence', () => {
       expect(await assessmentAfter(caseRef, { facts: { otherDebts: 'yes' } })).toBe('done');
     });
 
+    test.each([
+      ['unknown', 'done', []],
+      ['no', 'outdated', ['EV-02']],
+    ])('threats in a blank that began as %s leave an assessment of the same day %s', async (threatsReceived, status, ended) => {
+      const { caseRef } = await saying({ threatsReceived });
+      await says(caseRef, { facts: { threatsReceived: 'unknown' }, evidence: [record({ kind: 'EV-02', issuerRole: 'counsellor' })] });
+      expect(await assessmentAfter(caseRef, { facts: { threatsReceived: 'yes' } })).toBe(status);
+      expect(await notCountingAfter(caseRef, {})).toEqual(ended);
+    });
+
     test('SG-35: papers on the journey do not outlast its escort', async () => {
       const { caseRef } = await registered();
       expect(await notCountingAfter(caseRef, { escortType: 'social' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
