@@ -340,6 +340,8 @@ describe('flags of a profile', () => {
     const hit = entry({ flag: 'regionAffected', region: 'GE-TB', from: '2026-02-10', until: '2026-02-20' });
     const affected = (...said: (typeof hit)[]) => flags([entry({}), entry({ value: 'no' }), ...said]).flags['regionAffected'];
     expect([affected(spared), affected(spared, hit), affected({ ...spared, from: '2026-02-21' }, hit)]).toEqual(['no', 'unknown', 'no']);
+    const inIgnorance = { ...spared, from: '2026-02-11', recordedAt: '2026-02-11T09:00:00.000Z' };
+    expect(affected(inIgnorance, { ...hit, recordedAt: '2026-02-12T09:00:00.000Z' })).toBe('unknown');
   });
   test('that one crisis spared a region says nothing of the next', () => {
     const flood = entry({ from: '2026-01-05', until: '2026-01-20' });

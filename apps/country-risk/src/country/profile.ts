@@ -204,7 +204,11 @@ function speaksOf(spared: FlagEntry, crisis: FlagEntry, rules: DestinationRules)
 /** That a place was spared does not become true again when what has hit it since is over: somebody has to look anew. */
 function isHitSince(spared: FlagEntry, said: readonly FlagEntry[], today: string): boolean {
   if (spared.flag !== 'regionAffected' || spared.value !== 'no') return false;
-  return said.some(({ flag, value, from }) => flag === spared.flag && value === 'yes' && spared.from <= from && from <= today);
+  const hits = said.filter(({ flag, value, from }) => flag === spared.flag && value === 'yes' && from <= today);
+  // News of a hit may come days late.
+  const wasUnheard = ({ until, recordedAt }: FlagEntry): boolean =>
+    (spared.recordedAt ?? '') < (recordedAt ?? '') && spared.from <= (until ?? today);
+  return hits.some((hit) => spared.from <= hit.from || wasUnheard(hit));
 }
 
 /** Since when the latest crisis and the latest advisory are in force, sure or not. An advisory may be years old when it becomes known. */
