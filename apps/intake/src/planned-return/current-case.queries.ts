@@ -109,10 +109,12 @@ const FURTHER_CHILDREN = `SELECT absent.revision + 1, false, child FROM jsonb_ar
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
       'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'child', news.child,
       'wasUnknown', news.was_unknown AND NOT EXISTS (
-        SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.revision < since.revision AND w.facts ? d.name),
+        SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.revision < since.revision
+           AND (w.facts ? d.name OR d.name = 'isChild' AND w.facts ? 'ageBand')),
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
-         SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
+         SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id
+            AND x.revision <= CASE WHEN news.child IS NULL THEN (${FIRST_IN_DANGER}) ELSE since.revision END)))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
     CROSS JOIN LATERAL (((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown, NULL AS child FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1)

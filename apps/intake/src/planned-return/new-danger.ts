@@ -127,10 +127,13 @@ export function dangersAfter(
   today: string,
 ): NewDanger[] {
   const mayBeNew = (name: FactName): boolean => !(name in SITUATIONS) || file.onceOtherwise.includes(name);
+  // The age of an adult is an answer, also while nothing has dispelled a doubt of it.
+  const wasBlank = (name: FactName): boolean =>
+    file.facts[name] === undefined && !file.onceKnown.includes(name) && (name !== 'isChild' || wasBlank('ageBand'));
   const held = DANGERS.filter(({ name, value }) => next.facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
     file.facts[name] === value
       ? file.newDangers.filter((danger) => danger.name === name)
-      : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined && !file.onceKnown.includes(name) }],
+      : [{ name, revision: Infinity, on: today, wasUnknown: wasBlank(name) }],
   );
   const [were, are] = [childrenAlong(file), childrenAlong(next)];
   const joined = were.length === 0 ? [] : are.filter((child) => !were.includes(child));

@@ -1476,13 +1476,16 @@ describe('evidence', () => {
       expect((await notCountingAfter(caseRef, {})).sort()).toEqual(['EV-18', 'EV-21', 'EV-22']);
     });
 
-    test('RF-07, RF-18: who was assessed as an adult is assessed anew as a child', async () => {
-      const { caseRef } = await saying({ assessmentStatus: 'none' });
-      const done = { facts: { assessmentStatus: 'done' } };
-      expect(await assessmentAfter(caseRef, { ...done, persons: [{ role: 'principal', ageBand: '16-17' }] })).toBe('outdated');
-      expect(await says(caseRef, done)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
-      expect(await assessmentAfter(caseRef, assessedAnew())).toBe('done');
-    });
+    test.each(['no', 'unknown'])(
+      'RF-07, RF-18: who was assessed as an adult is assessed anew as a child (doubt: %s)',
+      async (ageInDoubt) => {
+        const { caseRef } = await saying({ assessmentStatus: 'none', ageInDoubt });
+        const done = { facts: { assessmentStatus: 'done' } };
+        expect(await assessmentAfter(caseRef, { ...done, persons: [{ role: 'principal', ageBand: '16-17' }] })).toBe('outdated');
+        expect(await says(caseRef, done)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+        expect(await assessmentAfter(caseRef, assessedAnew())).toBe('done');
+      },
+    );
 
     test('F-PR-02: every child that joins is assessed, and none again for a corrected name', async () => {
       const her = { role: 'principal', ageBand: '30-59' };
