@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
-import { COLUMNS, COURSE } from './alert.queries.js';
 import { IS_IN_HAND } from './lasting.js';
+import { AS_LEFT } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
 /** Most reports of danger are never closed: without a bound, every leave would bring back the alarms of years. */
@@ -14,8 +14,7 @@ export async function closeAbandoned(tx: Tx, hereOn: string, now: Date, limit: n
          AND (p.seen_on < $1::date OR a.acknowledged_at <= p.removed_at OR p.organisation <> a.acknowledged_organisation)
        ORDER BY a.dedupe_key LIMIT $4 FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $2, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
-       a.said_again AS "saidAgain", ${COURSE}`,
+     RETURNING ${AS_LEFT}`,
     [hereOn, now, IN_HAND_DAYS, limit],
   );
   return closed;

@@ -615,6 +615,25 @@ test('a new report calls again once the alert was taken on, but not within minut
   expect(await after('08:50')).toEqual(again);
 });
 
+test('a report within those minutes calls when they are over, once; the first one sent twice does not', async () => {
+  const began = service.clock.now().getTime();
+  const at = (minutes: number) => new Date(began + minutes * 60_000).toISOString();
+  const [worse, repeated] = [1, 2].map(() => attention({ code: 'AL-17', callsAgain: true, at: at(0) }));
+  const takenOnAfter = async (minutes: number) => {
+    service.clock.set(at(minutes));
+    await service.due();
+    const open = (await alerts('olga.officer')).filter(({ state }) => state === 'open');
+    for (const { alertId } of open) await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`);
+    return open;
+  };
+  await service.send(worse!, repeated!);
+  expect(await takenOnAfter(3)).toHaveLength(2);
+  await service.send(attention({ ...worse, reasons: ['not-met'], at: at(10) }), attention({ ...repeated }));
+  expect(await takenOnAfter(14)).toEqual([]);
+  expect(await takenOnAfter(15)).toMatchObject([{ caseRef: worse!.caseRef, reasons: ['not-met'] }]);
+  expect(await takenOnAfter(40)).toEqual([]);
+});
+
 test('identifiers come last in an audience: however many are let in, they crowd out neither monitor nor counsellor', async () => {
   const counsellor = { role: 'counsellor', account: service.markOf('clara') };
   const identifiers = Array.from({ length: 25 }, (_, index) => ({ role: 'identifier', account: service.markOf(`ines-${index}`) }));

@@ -34,6 +34,10 @@ export type LeftAlert = AlertRow & {
   readonly course: Course;
 };
 
+/** SQL: a `LeftAlert`, for the statement that closes `a`. */
+export const AS_LEFT = `${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
+  a.said_again AS "saidAgain", ${COURSE}`;
+
 /** Closes what is addressed to a former authority of its case and is not seen to. */
 export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
   const [closed] = await tx.query<[LeftAlert[], number]>(

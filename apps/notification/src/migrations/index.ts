@@ -35,6 +35,7 @@ import { OpenByIndex1781000700000 } from './1781000700000-open-by-index.js';
 import { NoPlaceInAlerts1781500210000 } from './1781500210000-no-place-in-alerts.js';
 import { SealedAddresses1781700300000 } from './1781700300000-sealed-addresses.js';
 import { NewestToken1781900100000 } from './1781900100000-newest-token.js';
+import { CallPutOff1782100500000 } from './1782100500000-call-put-off.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -80,4 +81,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SealedAddresses1781700300000,
   SystemOrNot1781700600000,
   NewestToken1781900100000,
+  CallPutOff1782100500000,
 ];

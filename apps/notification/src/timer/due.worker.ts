@@ -4,6 +4,7 @@ import { HOUR_MS, MINUTE_MS } from '@safeguard/contracts';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
+import { CallAgainService } from '../alert/call-again.service.js';
 import { EscalationService } from '../alert/escalation.service.js';
 import { HandOverService } from '../alert/hand-over.service.js';
 import { NewcomerService } from '../alert/newcomer.service.js';
@@ -25,6 +26,7 @@ export class DueWorker extends DueTasks {
   constructor(
     escalations: EscalationService,
     newcomers: NewcomerService,
+    calls: CallAgainService,
     handOvers: HandOverService,
     digests: DigestService,
     sender: Sender,
@@ -40,6 +42,7 @@ export class DueWorker extends DueTasks {
       { name: 'reconcile', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => escalations.reconcile()) },
       { name: 'newcomers', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => newcomers.reconcile()) },
       { name: 'hand-overs', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
+      { name: 'calls put off', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => calls.callDue()) },
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
       { name: 'misdated waits', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => waits.end()) },

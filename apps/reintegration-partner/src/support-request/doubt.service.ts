@@ -69,7 +69,7 @@ function alerts(of: SupportCase, { confirmationId, organisation }: ConfirmationR
   const { caseRef, authority, need } = of;
   const severity = of.phase === 'departed' ? 'high' : 'warning';
   const reasons = ['promise-in-doubt'];
-  // Abroad a doubt may stand for months, and each further one has a ground of its own. Those of one count fall into notification's pause.
+  // Abroad a doubt may stand for months, and each further one has a ground of its own.
   const doubt = { code: 'AL-09', severity, caseRef, authority, country: need.country, reasons, callsAgain: true } as const;
   const officers = [{ role: 'officer', organisation: authority }];
   return [
