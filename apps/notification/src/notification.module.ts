@@ -14,7 +14,6 @@ import { EscalationService } from './alert/escalation.service.js';
 import { outlastsErasure } from './alert/outlasts-erasure.js';
 import { BarService } from './alert/bar.service.js';
 import { ClearingService } from './alert/clearing.service.js';
-import { CallAgainService } from './alert/call-again.service.js';
 import { HandOverService } from './alert/hand-over.service.js';
 import { NewcomerService } from './alert/newcomer.service.js';
 import { StormService } from './alert/storm.service.js';
@@ -68,7 +67,6 @@ const ALERTING = [
   ClearingService,
   EscalationService,
   NewcomerService,
-  CallAgainService,
   HandOverService,
   BarService,
   StormService,

@@ -14,7 +14,7 @@ export async function closeAbandoned(tx: Tx, hereOn: string, now: Date, limit: n
          AND (p.seen_on < $1::date OR a.acknowledged_at <= p.removed_at OR p.organisation <> a.acknowledged_organisation)
        ORDER BY a.dedupe_key LIMIT $4 FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $2, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${AS_LEFT}`,
+     RETURNING ${AS_LEFT}, a.authority`,
     [hereOn, now, IN_HAND_DAYS, limit],
   );
   return closed;

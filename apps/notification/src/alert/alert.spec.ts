@@ -460,6 +460,16 @@ describe('a case that is handed over', () => {
   const handed = (caseRef: string, former: string, authority: string, at: string) =>
     messageOf(ReturnHandedOver, { caseRef, former, authority, at: `2027-03-01T${at}:00.000Z` });
 
+  test('takes along a report whose call was put off, of which the former authority hears no more', async () => {
+    const caseRef = newId();
+    await service.send(alarm(caseRef, 'AL-15'));
+    for (const { alertId } of await alerts('olga.officer'))
+      await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`);
+    const further = attention({ ...alarm(caseRef, 'AL-15'), callsAgain: true, reasons: ['SG-23'], at: '2027-03-01T08:05:00.000Z' });
+    await service.sendInOrder(further, handed(caseRef, 'authority-north', 'authority-south', '08:08'));
+    expect([await alerts('olga.officer'), await alerts('oskar.officer')]).toMatchObject([[], [{ state: 'open', reasons: ['SG-23'] }]]);
+  });
+
   test('takes along a danger that was taken on, not what is seen to, in whatever order hand-overs and its end are heard', async () => {
     const caseRef = newId();
     await service.send(alarm(caseRef, 'AL-19'), alarm(caseRef, 'AL-15'));

@@ -3,9 +3,9 @@ import type { BarsChanged, PartnerKeptAway } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { NOTICES } from '../delivery/notices-in.js';
 import { IN_HAND_DAYS } from './abandoned.queries.js';
-import { COLUMNS, COURSE } from './alert.queries.js';
 import { tagOf } from './audience.js';
 import { LASTING } from './lasting.js';
+import { AS_LEFT } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 import { dropUnsent } from './newcomer.queries.js';
 
@@ -120,8 +120,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
                        WHERE e.role = ANY ($2) AND e.organisation = ANY (CASE WHEN ${isInHand('$4')} THEN b.organisations ELSE b.barred END))
         ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo",
-       a.said_again AS "saidAgain", ${COURSE}`,
+     RETURNING ${AS_LEFT}, a.authority, l.is_seen_to AS "isSeenTo"`,
     [caseRefs, PARTNER_DUTIES, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;

@@ -35,7 +35,7 @@ export async function closePutOff(tx: Tx, now: Date, limit: number): Promise<Lef
        WHERE a.is_call_put_off AND a.state = 'acknowledged' AND a.raised_at + make_interval(mins => $2) <= $1
        ORDER BY a.dedupe_key LIMIT $3 FOR UPDATE)
      UPDATE alert a SET state = 'closed', closed_at = $1, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${AS_LEFT}`,
+     RETURNING ${AS_LEFT}, a.authority`,
     [now, PAUSE_MINUTES, limit],
   );
   return closed;

@@ -31,25 +31,26 @@ export type LeftAlert = AlertRow & {
   readonly stillAt: Date;
   /** What the latest raise said; null where there was but one, or an older version heard it. */
   readonly saidAgain: Partial<AttentionRaised> | null;
+  /** What it said first was taken on, and nobody was called for what it said last. */
+  readonly isCallPutOff?: boolean;
   readonly course: Course;
 };
 
-/** SQL: a `LeftAlert`, for the statement that closes `a`. */
-export const AS_LEFT = `${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
-  a.said_again AS "saidAgain", ${COURSE}`;
+/** SQL: a `LeftAlert` but for its authority, in the statement that closes `a`. */
+export const AS_LEFT = `${COLUMNS}, a.dedupe_key AS "dedupeKey", coalesce(a.still_at, a.raised_at) AS "stillAt",
+  a.said_again AS "saidAgain", a.is_call_put_off AS "isCallPutOff", ${COURSE}`;
 
 /** Closes what is addressed to a former authority of its case and is not seen to. */
 export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
   const [closed] = await tx.query<[LeftAlert[], number]>(
     `WITH h AS (SELECT case_ref, (array_agg(authority ORDER BY said_at DESC))[1] AS authority, array_agg(former) AS formers FROM hand_over GROUP BY 1),
        locked AS (SELECT a.alert_id, h.authority FROM h JOIN alert a USING (case_ref)
-         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND a.code = ANY ($1)) AND a.code <> ALL ($4)
+         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND (a.code = ANY ($1) OR a.is_call_put_off)) AND a.code <> ALL ($4)
            AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
                         WHERE e.role = ANY ($2) AND e.organisation = ANY (h.formers) AND e.organisation <> h.authority)
          ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $3, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
-       a.said_again AS "saidAgain", ${COURSE}`,
+     RETURNING ${AS_LEFT}, l.authority`,
     [LASTING, OF_THE_CASE, now, STAYING],
   );
   return closed;

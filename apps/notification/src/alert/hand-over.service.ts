@@ -8,6 +8,7 @@ import { stillHereOn } from '../presence/presence.service.js';
 import { closeAbandoned } from './abandoned.queries.js';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
+import { closePutOff } from './call-again.queries.js';
 import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
@@ -49,6 +50,17 @@ export class HandOverService {
     });
   }
 
+  /** A report that came within the pause calls when that is over, whoever has the case by then. Returns how many were raised. */
+  callPutOff(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      await this.move(tx);
+      const at = this.clock.now();
+      const due = await closePutOff(tx, at, AT_A_TIME);
+      await this.replace(tx, due, at);
+      return due.length;
+    });
+  }
+
   private async move(tx: Tx): Promise<void> {
     const at = this.clock.now();
     await this.replace(tx, await closeLeftBehind(tx, at), at);
@@ -70,8 +82,10 @@ export class HandOverService {
  */
 export async function raiseAnew(alerts: AlertService, tx: Tx, left: readonly LeftAlert[]): Promise<void> {
   const courses = new Map(left.map(({ dedupeKey, course }) => [dedupeKey, course]));
-  const first = left.map((alert) => forAuthority(firstSaid(alert), alert));
-  const again = left.filter(({ stillAt, raisedAt }) => stillAt > raisedAt).map((alert) => forAuthority(lastSaid(alert), alert));
+  const first = left.filter(({ isCallPutOff }) => isCallPutOff !== true).map((alert) => forAuthority(firstSaid(alert), alert));
+  const again = left
+    .filter(({ stillAt, raisedAt, isCallPutOff }) => isCallPutOff === true || stillAt > raisedAt)
+    .map((alert) => forAuthority(lastSaid(alert), alert));
   await alerts.raise(tx, first, courses);
   await alerts.raise(tx, again, courses);
 }

@@ -4,7 +4,6 @@ import { HOUR_MS, MINUTE_MS } from '@safeguard/contracts';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
-import { CallAgainService } from '../alert/call-again.service.js';
 import { EscalationService } from '../alert/escalation.service.js';
 import { HandOverService } from '../alert/hand-over.service.js';
 import { NewcomerService } from '../alert/newcomer.service.js';
@@ -26,7 +25,6 @@ export class DueWorker extends DueTasks {
   constructor(
     escalations: EscalationService,
     newcomers: NewcomerService,
-    calls: CallAgainService,
     handOvers: HandOverService,
     digests: DigestService,
     sender: Sender,
@@ -42,7 +40,7 @@ export class DueWorker extends DueTasks {
       { name: 'reconcile', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => escalations.reconcile()) },
       { name: 'newcomers', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => newcomers.reconcile()) },
       { name: 'hand-overs', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
-      { name: 'calls put off', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => calls.callDue()) },
+      { name: 'calls put off', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => handOvers.callPutOff()) },
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
       { name: 'misdated waits', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => waits.end()) },
