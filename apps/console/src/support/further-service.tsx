@@ -27,7 +27,8 @@ export default function FurtherService({ planned }: { readonly planned: PlannedR
         event.preventDefault();
         revise.mutate(
           { params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { addedServices: [...addedServices, chosen] } },
-          { onSuccess: () => setChosen('') },
+          // On a slow line the next is chosen before the answer has come.
+          { onSuccess: () => setChosen((byNow) => (byNow === chosen ? '' : byNow)) },
         );
       }}
     >
