@@ -107,17 +107,16 @@ export interface Endangered extends OfPersons {
 /** Also an unknown age: to tell it later, or a birthday in a year that alone is known, brings no further child. */
 export const BANDS_OF_A_CHILD = [...UNDER_18, 'unknown'];
 
+export const mayBeChildAlong = ({ role, ageBand, countsAsChild }: CodedPerson): boolean =>
+  role === 'accompanying' && (BANDS_OF_A_CHILD.includes(ageBand) || countsAsChild === 'yes');
+
 interface Travelling {
   readonly facts: Facts;
   readonly persons: readonly CodedPerson[];
 }
 
 const childrenAlong = ({ facts, persons }: Travelling): string[] =>
-  (facts.dependentChildren === 'yes' ? persons : [])
-    .filter(
-      ({ role, ageBand, countsAsChild }) => role === 'accompanying' && (BANDS_OF_A_CHILD.includes(ageBand) || countsAsChild === 'yes'),
-    )
-    .map(({ personRef }) => personRef);
+  (facts.dependentChildren === 'yes' ? persons : []).filter(mayBeChildAlong).map(({ personRef }) => personRef);
 
 /** Those of the file that stay, those that the change to `next` brings, and those that have happened `again`. */
 export function dangersAfter(

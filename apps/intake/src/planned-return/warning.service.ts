@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { concerns, UNDER_18 } from '@safeguard/contracts';
+import { concerns } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { isInForce } from '../facts/evidence-in-force.js';
@@ -23,12 +23,11 @@ import type { StatementOnRecord, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
+import { mayBeChildAlong } from './new-danger.js';
 import { personsLeftOut } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 import { saidByOthers } from './who-said.queries.js';
-
-const MAY_BE_CHILD: readonly string[] = [...UNDER_18, 'unknown'];
 
 /** A change as it is asked for. */
 export interface Change {
@@ -134,7 +133,7 @@ export async function meantForChildren(tx: Tx, change: Change, outsider: string 
   const value = patch.facts.bestInterestsOutcome as string | undefined;
   if (value === undefined || (outsider === null && value !== 'against-return')) return [];
   const now = file.persons
-    .filter(({ role, ageBand, countsAsChild }) => role === 'accompanying' && (countsAsChild === 'yes' || MAY_BE_CHILD.includes(ageBand)))
+    .filter(mayBeChildAlong)
     .map(({ personRef, bestInterestsOutcome }) => ({ name: 'bestInterestsOutcome', companion: personRef, value: bestInterestsOutcome }));
   const said = await saidOf(tx, change, now);
   const isHeard = (child: Statement): boolean => {

@@ -31,12 +31,18 @@ export class HandOverService {
     await this.move(tx);
   }
 
-  /** Alarms that arrived after the hand-over, from a service that had not heard of it. Returns 0: one round does it all. */
+  /**
+   * Moves alarms that arrived after the hand-over, from a service that had not heard of it. Then come the calls that were put off, for
+   * whoever has the case by now: returns how many.
+   */
   reconcile(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       await this.move(tx);
-      await forgetHandOvers(tx, new Date(this.clock.now().getTime() - KNOWN_MS));
-      return 0;
+      const at = this.clock.now();
+      await forgetHandOvers(tx, new Date(at.getTime() - KNOWN_MS));
+      const due = await closePutOff(tx, at, AT_A_TIME);
+      await this.replace(tx, due, at);
+      return due.length;
     });
   }
 
@@ -47,17 +53,6 @@ export class HandOverService {
       const left = await closeAbandoned(tx, stillHereOn(at), at, AT_A_TIME);
       await this.replace(tx, left, at);
       return left.length;
-    });
-  }
-
-  /** A report that came within the pause calls when that is over, whoever has the case by then. Returns how many were raised. */
-  callPutOff(): Promise<number> {
-    return this.transactions.run(SYSTEM, async (tx) => {
-      await this.move(tx);
-      const at = this.clock.now();
-      const due = await closePutOff(tx, at, AT_A_TIME);
-      await this.replace(tx, due, at);
-      return due.length;
     });
   }
 

@@ -39,8 +39,7 @@ export class DueWorker extends DueTasks {
     super(NOTIFICATION_DUE_POLL_MS, [
       { name: 'reconcile', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => escalations.reconcile()) },
       { name: 'newcomers', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => newcomers.reconcile()) },
-      { name: 'hand-overs', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
-      { name: 'calls put off', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => handOvers.callPutOff()) },
+      { name: 'hand-overs and calls', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
       { name: 'misdated waits', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : MINUTE_MS, () => waits.end()) },
