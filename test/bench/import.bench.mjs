@@ -4,7 +4,7 @@
  * this load run only, the generator below, labelled as such, gives them. Prints rates, the largest memory of every service, and how long
  * those wait who work beside it; then the same while a crisis in every destination renews all the reviews.
  *
- * IMPORT_ROWS (91043), IMPORT_LIMIT_MB (400).
+ * IMPORT_ROWS (91043), IMPORT_LIMIT_MB (400), IMPORT_FORMAT=xlsx (the rows come as a workbook, and as CSV the second time).
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,7 +14,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { parse } from 'csv-parse/sync';
 import pg from 'pg';
+import writeXlsx from 'write-excel-file/node';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
@@ -25,6 +27,7 @@ import { residentMb } from './memory.mjs';
 
 const rows = Number(process.env.IMPORT_ROWS ?? 91_043);
 const limitMb = Number(process.env.IMPORT_LIMIT_MB ?? 400);
+const format = process.env.IMPORT_FORMAT ?? 'csv';
 const FILE = fileURLToPath(new URL('../../../shared/data/ctdc/ctdc_v2025_north_america_reexpanded.csv.gz', import.meta.url));
 const DAY_MS = 86_400_000;
 const GENERATED_DESTINATIONS = ['AL', 'NG', 'MX', 'PH', 'VN', 'RO', 'IN', 'HN'];
@@ -40,6 +43,10 @@ function withGenerated(csv) {
   });
   return Buffer.from([`${header},destinationCountry,travelEarliest,travelLatest`, ...generated].join('\n'));
 }
+
+const TYPES = { csv: 'text/csv', xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet' };
+const cellOf = (text) => (/^\d$/.test(text) ? Number(text) : text || null);
+const workbookOf = (csv) => writeXlsx(parse(csv).map((cells) => cells.map(cellOf))).toBuffer();
 
 /** Samples the resident memory of every service ten times a second; the peaks by name. */
 function watchMemory(pids) {
@@ -81,11 +88,12 @@ async function countReviewed(client) {
 async function run(system, client) {
   const { address, authority } = system;
   const headers = () => ({ authorization: authority, 'idempotency-key': randomUUID() });
-  const file = withGenerated(gunzipSync(readFileSync(FILE)).toString('utf8'));
-  console.log(`file of ${String(rows)} rows, ${(file.length / 1_048_576).toFixed(1)} MB; destinations and windows generated for this run`);
+  console.log(
+    `${format} of ${String(rows)} rows, ${(file.length / 1_048_576).toFixed(1)} MB; destinations and windows generated for this run`,
+  );
   const began = performance.now();
   const url = `${address}/api/returns/imports?source=ctdc`;
-  const job = await send('POST', url, { headers: { ...headers(), 'content-type': 'text/csv' }, body: file });
+  const job = await send('POST', url, { headers: { ...headers(), 'content-type': TYPES[format] }, body: file });
   console.log(`  previewed ${JSON.stringify(job.rows)}: ${rate(rows, began)}`);
   const applied = performance.now();
   await send('POST', `${address}/api/jobs/intake/${job.jobId}/application`, { headers: headers() });
@@ -103,12 +111,14 @@ async function run(system, client) {
     reviewed = now;
   }
   console.log(`  reviewed ${String(reviewed)} of ${String(state.rows.applied)}: ${rate(reviewed, applied)} from the start of the import`);
-  const again = await send('POST', url, { headers: { ...headers(), 'content-type': 'text/csv' }, body: file });
-  console.log(`  the same file again: ${String(again.rows.known)} of ${String(again.rows.accepted)} rows known`);
+  const again = await send('POST', url, { headers: { ...headers(), 'content-type': TYPES.csv }, body: csv });
+  console.log(`  the same rows again: ${String(again.rows.known)} of ${String(again.rows.accepted)} rows known`);
   return state.rows.applied === rows && reviewed === rows && again.rows.known === rows;
 }
 
 if (!existsSync(FILE)) throw new Error(`The CTDC file is not at ${FILE}: see ../shared/data/ctdc/README.md`);
+const csv = withGenerated(gunzipSync(readFileSync(FILE)).toString('utf8'));
+const file = format === 'xlsx' ? await workbookOf(csv) : csv;
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-import-'));
 const database = await startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword() });
 const broker = await startBroker({ dataDir: join(folder, 'rabbitmq') });

@@ -67,21 +67,10 @@ const context = {
   onFile: () => 10_000_000,
 };
 /** The most memory a process had, as the kernel counts it. Not `maxRSS`, which on Linux begins at what the parent held when it forked. */
-const peakKb = (pid) => Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0);
-const ownPeakKb = () => (process.platform === 'linux' ? peakKb('self') : process.resourceUsage().maxRSS);
-/** Workbooks are read by a process of their own: the most memory that any such had. */
-let mostOfOthersKb = 0;
-const look = () => {
-  try {
-    for (const pid of readFileSync(`/proc/self/task/${String(process.pid)}/children`, 'utf8')
-      .split(' ')
-      .filter(Boolean))
-      mostOfOthersKb = Math.max(mostOfOthersKb, peakKb(pid));
-  } catch {
-    // It has just ended, or this is no Linux.
-  }
-};
-setInterval(look, 5).unref();
+const peakKb = () =>
+  process.platform === 'linux'
+    ? Number(/VmHWM:\s+(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))[1])
+    : process.resourceUsage().maxRSS;
 for (const asked of process.argv.slice(2)) {
   const [name, size] = asked.split('=');
   bytes = Number(size) * 1024 * 1024;
@@ -93,7 +82,7 @@ for (const asked of process.argv.slice(2)) {
   } catch (error) {
     result = { refused: error.problems?.[0] ?? { detail: String(error) } };
   }
-  const maxRssMb = Math.round(Math.max(ownPeakKb(), mostOfOthersKb) / 1024);
+  const maxRssMb = Math.round(peakKb() / 1024);
   process.stdout.write(`${JSON.stringify({ ...result, maxRssMb })}\n`);
 }
 process.exit(0);

@@ -1,4 +1,4 @@
-import { inflateRawSync } from 'node:zlib';
+import { createInflateRaw, inflateRawSync } from 'node:zlib';
 
 /** One file of an archive, as its directory declares it. Whoever unpacks it holds it to `size`. */
 export interface ZipEntry {
@@ -72,4 +72,22 @@ export function unpackEntry(zip: Buffer, { at, compressed, size, isDeflated }: Z
   const content = isDeflated ? inflateRawSync(packed, { maxOutputLength: size + 1, chunkSize: size + 64 }) : packed;
   if (content.length !== size) throw new Error('not of the size that is stated');
   return content;
+}
+
+const PIECE = 64 * 1024;
+
+function* slicesOf(bytes: Buffer): Generator<Buffer> {
+  for (let at = 0; at < bytes.length; at += PIECE) yield bytes.subarray(at, at + PIECE);
+}
+
+/** The same in pieces of 64 kB at most, each unpacked when it is asked for. */
+export async function* unpackInPieces(zip: Buffer, { at, compressed, size, isDeflated }: ZipEntry): AsyncGenerator<Buffer> {
+  const packed = zip.subarray(at, at + compressed);
+  const pieces = isDeflated ? (createInflateRaw({ chunkSize: PIECE }).end(packed) as AsyncIterable<Buffer>) : slicesOf(packed);
+  let left = size;
+  for await (const piece of pieces) {
+    if ((left -= piece.length) < 0) break;
+    yield* slicesOf(piece);
+  }
+  if (left !== 0) throw new Error('not of the size that is stated');
 }

@@ -217,6 +217,9 @@ async function* unkept(rows: AsyncIterable<string[]>): AsyncGenerator<number> {
 }
 
 describe('XLSX', () => {
+  const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+  const CONTEXT = { today: '2026-06-15', roles: ['officer'] } as const;
+
   test('a part whose size was not checked is not unpacked, also where two counts of the parts differ', async () => {
     const hidden = { name: 'xl/worksheets/sheet1.xml', content: SHEET(`<row r="1">${CELL('A1', 'hidden')}</row>`) };
     const content = workbook(SHEET(`<row r="1">${CELL('A1', 'checked')}</row>`), undefined, '', hidden);
@@ -265,9 +268,19 @@ describe('XLSX', () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${CELL('A1', 'x')}${CELL('B1', 'y')}</row>`)))))).toEqual([['x', 'y']]);
   });
 
-  test('a tag of thirty million spaces is read to its end, not begun again and again', async () => {
-    const padded = CELL('A1', 'x').replace(' ', ' '.repeat(30_000_000));
-    expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${padded}</row>`)))))).toEqual([['x']]);
+  test('a sheet that unpacks to more than memory could spare is read row by row', async () => {
+    const rows = Array.from({ length: 2_000 }, (_, index) => `<row>${CELL(`A${String(index + 1)}`, 'x'.repeat(25_000))}</row>`);
+    expect(await all(unkept(xlsxRows(bytes(workbook(SHEET(rows.join('')))))))).toHaveLength(2_000);
+  });
+
+  test('a row that ends early has not slipped, one that stands in a single cell has, and cells beyond the header are told of', async () => {
+    const sheet = await writeXlsx([['prs_FirstName', 'gender'], ['Ana'], ['Ana;Other'], ['Eva', 'female', 'a remark']]).toBuffer();
+    expect(await all(importRows(bytes(sheet), XLSX, CONTEXT))).toMatchObject([
+      { row: 2, result: { accepted: {} } },
+      { row: 3, result: { refused: [{ rule: 'slipped' }] } },
+      { row: 4, result: { accepted: {} } },
+      { warning: 'cells under columns without a name are not read' },
+    ]);
   });
 
   test.each([
@@ -277,11 +290,7 @@ describe('XLSX', () => {
     ['a directory cut off', workbook(SHEET('')).subarray(0, 200), 'xlsx'],
     ['a file that claims to unpack to a gigabyte', workbook(SHEET(''), 1_000_000_000), 'xlsx-size'],
     ['a file that unpacks to more than it claims', workbook(SHEET(' '.repeat(5_000_000)), 1_000), 'xlsx'],
-    [
-      'one cell at the far end of the sheet',
-      workbook(SHEET(`<row r="1">${CELL('A1', 'x')}</row><row r="1048576">${CELL('XFD1048576', 'y')}</row>`)),
-      'xlsx-size',
-    ],
+    ['a tag without end', workbook(SHEET(`<row${' '.repeat(3_000_000)}/>`)), 'xlsx-size'],
     ['a row that refers to one long text again and again', repeating(1, 100), 'xlsx-size'],
     ['very many rows that do so a few times', repeating(800, 7), 'xlsx-size'],
     ['a cell far beyond the last column', workbook(SHEET(`<row r="1">${CELL('ZZZZ1', 'x')}</row>`)), 'xlsx-size'],
@@ -298,12 +307,10 @@ describe('XLSX', () => {
       }),
       'xlsx',
     ],
-    ['broken XML', workbook(Buffer.from('<worksheet><sheetData><row')), 'accepted or xlsx'],
-  ])('%s is refused and only its own process suffers', async (_what, content, rule) => {
+    ['broken XML', workbook(Buffer.from('<worksheet><sheetData><row')), 'xlsx'],
+  ])('%s is refused before it takes the memory of the service', async (_what, content, rule) => {
     const before = process.memoryUsage().rss;
-    const result = await refusal(unkept(xlsxRows(bytes(content))));
-    if (rule === 'accepted or xlsx') expect(['accepted', { rule: 'xlsx', row: undefined }]).toContainEqual(result);
-    else expect(result).toEqual({ rule, row: undefined });
+    expect(await refusal(unkept(xlsxRows(bytes(content))))).toEqual({ rule, row: undefined });
     expect((process.memoryUsage().rss - before) / 1024 / 1024).toBeLessThan(100);
   });
 
@@ -323,8 +330,7 @@ describe('XLSX', () => {
   });
 
   test('one whose header is refused keeps no other waiting', async () => {
-    const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-    const rows = importRows(bytes(repeating(40, 7)), type, { today: '2026-06-15', roles: ['officer'] });
+    const rows = importRows(bytes(repeating(40, 7)), XLSX, CONTEXT);
     expect(await refusal(rows)).toEqual({ rule: 'header', row: 1 });
     expect(await all(unkept(xlsxRows(bytes(repeating(1, 7)))))).toEqual([7]);
   }, 20_000);

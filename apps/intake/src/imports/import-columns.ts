@@ -19,6 +19,8 @@ export type HeaderProblem = { readonly rule: string; readonly detail: string };
 /** Where each understood column stands, and what the file should know about the others. */
 export interface Header {
   readonly columns: readonly { readonly column: Column; readonly title: string; readonly index: number }[];
+  /** With the columns that are not read. */
+  readonly width: number;
   readonly warnings: readonly string[];
 }
 
@@ -56,7 +58,7 @@ export function readHeader(row: readonly string[]): Header | HeaderProblem {
   const unknown = row.flatMap((title, index) =>
     title === '' || columnNamed(title) !== undefined ? [] : [isQuoted ? title.slice(0, 60) : `#${String(index + 1)}`],
   );
-  return { columns, warnings: unknown.length === 0 ? [] : [`not understood and not read: ${unknown.join(', ')}`] };
+  return { columns, width: row.length, warnings: unknown.length === 0 ? [] : [`not understood and not read: ${unknown.join(', ')}`] };
 }
 
 /** Whether a row under the header repeats it in words, as the publisher's templates do: most of its cells are the labels. */

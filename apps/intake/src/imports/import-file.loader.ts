@@ -65,13 +65,13 @@ function ordered(value: unknown): unknown {
 }
 
 /** A row with more or fewer cells than the header has columns has slipped, and one with a stray quotation mark may have. */
-function slipped(width: number, cells: Cells, padded: boolean): RowResult | undefined {
+function slipped(width: number, cells: Cells): RowResult | undefined {
   if (cells.hasStrayQuote === true)
     return {
       refused: [{ column: '', rule: 'stray-quote', detail: 'must have quotation marks around whole cells only, and doubled within them' }],
     };
   const extra = cells.slice(width).some((cell) => cell.trim() !== '');
-  if (!extra && (padded || cells.length >= width)) return undefined;
+  if (!extra && cells.length >= width) return undefined;
   return { refused: [{ column: '', rule: 'column-count', detail: `must have ${String(width)} cells as the header has` }] };
 }
 
@@ -88,7 +88,7 @@ function headerOf(first: readonly string[][]): { header: Header; at: number } {
 
 async function* tableRows(
   rows: AsyncGenerator<Cells>,
-  padded: boolean,
+  maySlip: boolean,
   context: ReadingContext,
 ): AsyncGenerator<ImportRow | ImportWarning> {
   const first: Cells[] = [];
@@ -98,18 +98,15 @@ async function* tableRows(
     first.push(next.value);
   }
   const { header, at } = headerOf(first);
-  const width = first[at]?.length ?? 0;
+  const titles = first[at] ?? [];
   if (first.slice(0, at).flat().join('').trim() !== '') yield { warning: `rows above the header in row ${String(at + 1)} are not read` };
   for (const warning of header.warnings) yield { warning };
   const remarks = { nameless: false };
   const read = (cells: Cells, row: number): ImportRow | undefined => {
     if (isBlank(header, cells)) return undefined;
-    remarks.nameless ||= (first[at] ?? []).some((title, index) => index > 0 && title.trim() === '' && (cells[index] ?? '').trim() !== '');
-    return {
-      row,
-      canonical: canonicalOf(header, cells),
-      result: slipped(width, cells, padded) ?? cut(readTableRow(header, cells, context)),
-    };
+    const refusal = maySlip ? slipped(header.width, cells) : undefined;
+    remarks.nameless ||= refusal === undefined && cells.some((cell, index) => index > 0 && cell.trim() !== '' && !titles[index]?.trim());
+    return { row, canonical: canonicalOf(header, cells), result: refusal ?? cut(readTableRow(header, cells, context)) };
   };
   let row = at + 1;
   for (const cells of first.slice(at + 1)) {
@@ -139,7 +136,7 @@ async function* sheetRows(bytes: AsyncIterable<Uint8Array>, context: ReadingCont
   let sheets = 1;
   const rows = xlsxRows(bytes, (count) => (sheets = count));
   try {
-    yield* tableRows(rows, true, context);
+    yield* tableRows(rows, false, context);
   } finally {
     // Where the header is refused nobody asks for more rows, and the next workbook waits for this reader.
     await rows.return(undefined);
@@ -164,7 +161,7 @@ export function importRows(
   const charset = charsetOf(contentType);
   switch (formatOf(contentType)) {
     case 'csv':
-      return tableRows(csvRows(bytes, charset), false, context);
+      return tableRows(csvRows(bytes, charset), true, context);
     case 'xlsx':
       return sheetRows(bytes, context);
     case 'jsonl':

@@ -73,7 +73,7 @@ function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell):
  */
 function slippedInto(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
   const filled = header.columns.filter(({ index }) => (cells[index] ?? '').trim() !== '');
-  const isAlone = filled.length === 1 && cells.length > 1 && Object.keys(draft.facts).length === 0;
+  const isAlone = filled.length === 1 && Math.max(header.width, cells.length) > 1 && Object.keys(draft.facts).length === 0;
   return filled.find(({ column, index }) => {
     const cell = (cells[index] ?? '').trim();
     return isAlone ? /[,;\t]/.test(cell) : column.name === 'fileNumber' && cell.includes(';');

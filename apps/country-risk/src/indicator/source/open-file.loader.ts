@@ -21,7 +21,7 @@ const MOST_ARCHIVE = 64 * MEGABYTE;
 const MOST_WORKBOOK = 20 * MEGABYTE;
 const MOST_DOCUMENT = 8 * MEGABYTE;
 const MOST_ENTRIES = 1_000;
-/** The workbook of all Worldwide Governance Indicators unpacks to 17 MB; text is held several times over while it is read. */
+/** The workbook of all Worldwide Governance Indicators unpacks to 17 MB. */
 const WORKBOOK_UNPACKED = 24 * MEGABYTE;
 /** Read as a stream: the whole of UCDP GED has about 250 MB. */
 const MOST_STREAMED = 1024 * MEGABYTE;

@@ -1,51 +1,36 @@
-import { readWorkbook, UNREADABLE, workbookParts } from '@safeguard/uploads';
-import type { WorkbookReader, ZipEntry } from '@safeguard/uploads';
+import { readWorkbook, RefusedWorkbook, tooLarge } from '@safeguard/uploads';
+import type { SheetCell, ZipEntry } from '@safeguard/uploads';
 import { refused } from '../import-format.js';
-import type { RefusedImport } from '../import-format.js';
 
 export type Cell = string | number | boolean | null;
-/** Sheet name → rows of cells; dates as `YYYY-MM-DD…`. */
+/** Sheet name → rows of cells, each up to its last filled one; dates as `YYYY-MM-DD…`. */
 export type Sheets = ReadonlyMap<string, readonly (readonly Cell[])[]>;
 
-const MOST_CELLS_BYTES = 24 * 1024 * 1024;
-const tooLarge = (): RefusedImport => refused('file', 'xlsx-size', 'the workbook needs more memory or time than an indicator table may');
+/** Sheets check each other, so all are held. About what they take in memory, in bytes. */
+const MOST_BYTES = 64 * 1024 * 1024;
+const ROW_BYTES = 128;
+const bytesOf = (cell: Cell): number => 16 + (typeof cell === 'string' ? 2 * cell.length : 0);
 
-/** Answers a sheet's name and then each of its rows, so that neither side holds a sheet as one text. */
-const EVERY_SHEET: WorkbookReader = {
-  // The largest publisher's workbook at hand is read with 32 MB of heap. A process dies well above its limit: the file and its text lie
-  // outside the heap, and a row that outgrows the heap is copied before that is noticed.
-  limits: ['--max-old-space-size=96', '--max-semi-space-size=2'],
-  program: `
-async function* answers(library, book) {
-  for (const { sheet, data } of await library.default(book)) {
-    yield String(sheet);
-    yield* data;
-  }
-}`,
-  refusal: (code) => (code === UNREADABLE ? refused('file', 'xlsx', 'the workbook cannot be read') : tooLarge()),
-};
-
-function sheetsOf(lines: Buffer): Sheets {
-  const sheets = new Map<string, Cell[][]>();
-  let rows: Cell[][] = [];
-  for (let at = 0, end = lines.indexOf('\n'); end !== -1; at = end + 1, end = lines.indexOf('\n', at)) {
-    const line = JSON.parse(lines.toString('utf8', at, end)) as string | Cell[];
-    if (typeof line === 'string') {
-      rows = [];
-      sheets.set(line, rows);
-    } else rows.push(line);
-  }
-  return sheets;
-}
+/** A formula that failed gives no figure. */
+const cellOf = (cell: SheetCell): Cell => (cell instanceof Date ? cell.toISOString() : typeof cell === 'object' ? null : cell);
 
 /** Every sheet of a workbook whose archive has these entries. */
 export async function readSheets(bytes: Buffer, entries: readonly ZipEntry[]): Promise<Sheets> {
-  const pieces: Buffer[] = [];
+  const sheets = new Map<string, Cell[][]>();
   let size = 0;
-  for await (const piece of readWorkbook(bytes, workbookParts(entries), EVERY_SHEET)) {
-    size += piece.length;
-    if (size > MOST_CELLS_BYTES) throw tooLarge();
-    pieces.push(piece);
+  try {
+    for await (const { name, rows } of readWorkbook(bytes, entries)) {
+      const held: Cell[][] = [];
+      sheets.set(name, held);
+      for await (const row of rows) {
+        const cells = row.map(cellOf);
+        size += cells.reduce<number>((sum, cell) => sum + bytesOf(cell), ROW_BYTES);
+        if (size > MOST_BYTES) throw tooLarge('the workbook holds more than an indicator table may');
+        held.push(cells);
+      }
+    }
+  } catch (error) {
+    throw error instanceof RefusedWorkbook ? refused('file', error.rule, error.message) : error;
   }
-  return sheetsOf(Buffer.concat(pieces));
+  return sheets;
 }

@@ -1,0 +1,84 @@
+import { unreadable } from './refused-workbook.js';
+
+/** `null`: empty. `error`: a formula that failed (`#REF!`) or was saved without its result (`#N/A`). Texts are trimmed. */
+export type SheetCell = string | number | boolean | Date | { readonly error: string } | null;
+
+/** What the cells of all sheets refer to. */
+export interface Shared {
+  readonly texts: readonly string[];
+  /** By the number of a style: whether it shows a number as a date. */
+  readonly dateStyles: readonly boolean[];
+  readonly countsFrom1904: boolean;
+}
+
+/** A cell as the sheet has it (ECMA-376 part 1, 18.3.1.4). */
+export interface WrittenCell {
+  readonly type: string;
+  readonly style: number;
+  hasFormula: boolean;
+  value?: string;
+}
+
+const DAY_MS = 86_400_000;
+/** The number of 1 January 1970. */
+const UNIX_DAY = { from1900: 25_569, from1904: 24_107 };
+/** Formats that need no definition and show a date or a time, with those of East Asia and Thailand (18.8.30). */
+const BUILT_IN_DATES = [
+  [14, 22],
+  [27, 36],
+  [45, 47],
+  [50, 58],
+  [71, 81],
+] as const;
+
+/** By its number, and by its code where the workbook defines one. */
+export function isDateFormat(id: number, code = ''): boolean {
+  if (BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last)) return true;
+  const signs = code.toLowerCase().replace(/"[^"]*"|[\\_*].|\[(?![hms]+\])[^[\]]*\]|am\/pm|a\/p|(?<=s\]?)[.,]0+/g, ' ');
+  return signs.split(';').some((section) => /[dmyhs]/.test(section) && !/[0#?%]|[^\P{sc=Latin}dmyhsea]/u.test(section));
+}
+
+/** What XML cannot hold is written as `_x000D_` (22.9.2.19). */
+export const plainText = (text: string): string =>
+  text.replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))).trim();
+
+function valid(date: Date): Date {
+  if (Number.isNaN(date.getTime())) throw unreadable('a cell holds an impossible date');
+  return date;
+}
+
+function numberOrDate(value: string, style: number, { dateStyles, countsFrom1904 }: Shared): number | Date {
+  const number = Number(value);
+  const isDate = dateStyles[style] ?? (style === 0 ? false : undefined);
+  if (!Number.isFinite(number) || isDate === undefined) throw unreadable('a cell holds no number, or one of an unknown format');
+  return isDate ? valid(new Date(Math.floor((number - UNIX_DAY[countsFrom1904 ? 'from1904' : 'from1900']) * DAY_MS))) : number;
+}
+
+/** Throws `RefusedWorkbook` rather than take for empty what it does not understand. */
+export function cellValue({ type, style, hasFormula, value }: WrittenCell, shared: Shared): SheetCell {
+  // No text is a result in a cell for text alone.
+  if (hasFormula && (value === undefined || (value === '' && type !== 'str'))) return { error: '#N/A' };
+  if (value === undefined || value.trim() === '') return type === 'e' ? { error: '#N/A' } : null;
+  switch (type) {
+    case 'n':
+      return numberOrDate(value, style, shared);
+    case 's': {
+      const text = shared.texts[Number(value)];
+      if (text === undefined) throw unreadable('a cell refers to a text that is not there');
+      return text === '' ? null : text;
+    }
+    case 'str':
+    case 'inlineStr':
+      return plainText(value) || null;
+    case 'b':
+      if (!['0', '1'].includes(value)) throw unreadable('a cell is neither true nor false');
+      return value === '1';
+    case 'd':
+      // A time without a zone is that of the sheet, wherever it is read.
+      return valid(new Date(/T[\d:.]+$/.test(value) ? `${value}Z` : value));
+    case 'e':
+      return { error: value };
+    default:
+      throw unreadable('a cell is of an unknown type');
+  }
+}

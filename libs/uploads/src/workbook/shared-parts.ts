@@ -1,0 +1,56 @@
+import type { ZipEntry } from '../zip-entries.js';
+import { isDateFormat, plainText } from './cell-value.js';
+import { tooLarge, unreadable } from './refused-workbook.js';
+import { parseWhole } from './xml-part.js';
+
+const MOST_TEXTS = 1_000_000;
+/** Excel allows 255 characters. */
+const LONGEST_FORMAT = 1_000;
+
+/** The texts to which cells refer by number, without their aids to pronunciation (ECMA-376 part 1, 18.4). */
+export async function readTexts(zip: Buffer, part: ZipEntry): Promise<string[]> {
+  const texts: string[] = [];
+  let runs: string[] = [];
+  let isInText = false;
+  let isPhonetic = false;
+  await parseWhole(zip, part, {
+    open(name) {
+      if (name === 'rPh') isPhonetic = true;
+      isInText = name === 't' && !isPhonetic;
+    },
+    text(text) {
+      if (isInText && runs.push(text) > MOST_TEXTS) throw tooLarge('a text of the workbook has too many parts');
+    },
+    close(name) {
+      isInText = false;
+      if (name === 'rPh') isPhonetic = false;
+      if (name !== 'si') return;
+      if (texts.push(plainText(runs.join(''))) > MOST_TEXTS) throw tooLarge('the workbook holds too many different texts');
+      runs = [];
+    },
+  });
+  return texts;
+}
+
+/** For each style of cells, whether it shows a date (18.8). */
+export async function readDateStyles(zip: Buffer, part: ZipEntry): Promise<boolean[]> {
+  const defined = new Map<number, boolean>();
+  const formats: number[] = [];
+  let list: string | undefined;
+  await parseWhole(zip, part, {
+    open(name, attribute) {
+      // Conditional formatting and named styles have tags of the same names.
+      if (name === 'numFmts' || name === 'cellXfs') list = name;
+      else if (name === 'xf' && list === 'cellXfs') formats.push(Number(attribute('numFmtId') ?? 0));
+      else if (name === 'numFmt' && list === 'numFmts') {
+        const [id, code = ''] = [Number(attribute('numFmtId')), attribute('formatCode')];
+        if (code.length >= LONGEST_FORMAT) throw unreadable('it holds a number format without end');
+        defined.set(id, isDateFormat(id, code));
+      }
+    },
+    close(name) {
+      if (name === list) list = undefined;
+    },
+  });
+  return formats.map((id) => defined.get(id) ?? isDateFormat(id));
+}

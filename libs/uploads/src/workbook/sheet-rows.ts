@@ -1,0 +1,115 @@
+import { setImmediate } from 'node:timers/promises';
+import type { ZipEntry } from '../zip-entries.js';
+import { cellValue } from './cell-value.js';
+import type { Shared, SheetCell, WrittenCell } from './cell-value.js';
+import { tooLarge, unreadable } from './refused-workbook.js';
+import { parseInPieces } from './xml-part.js';
+import type { Attributes, XmlListener } from './xml-part.js';
+
+/** As large as a spreadsheet gets. */
+const MOST_ROWS = 1_048_576;
+const MOST_COLUMNS = 16_384;
+/** In characters that a row holds itself, beside those that it refers to. */
+const LONGEST_ROW = 1024 * 1024;
+const EMPTY_ROWS_AT_A_TIME = 5_000;
+
+/** Filled cells alone, by their column from 1: a piece of the sheet may hold thousands of rows with a cell in the last column. */
+interface FilledRow {
+  readonly number: number;
+  readonly cells: (readonly [column: number, value: SheetCell])[];
+}
+
+const outOfOrder = (): Error => unreadable('its rows or cells are out of order');
+
+function columnOf(letters: string): number {
+  let column = 0;
+  for (let at = 0; at < letters.length; at += 1) column = column * 26 + letters.charCodeAt(at) - 64;
+  return column;
+}
+
+/** A row or cell that does not say where it stands follows the one before it. */
+class RowCollector implements XmlListener {
+  readonly finished: FilledRow[] = [];
+  private row: FilledRow | undefined;
+  private cell: WrittenCell | undefined;
+  private rowNumber = 0;
+  private column = 0;
+  private characters = 0;
+  private isInValue = false;
+  private isPhonetic = false;
+  private isInData = false;
+
+  constructor(private readonly shared: Shared) {}
+
+  open(name: string, attribute: Attributes): void {
+    if (name === 'sheetData') this.isInData = true;
+    else if (!this.isInData) return;
+    else if (name === 'row') this.beginRow(attribute('r'));
+    else if (name === 'c') this.beginCell(attribute);
+    else if (this.cell === undefined) return;
+    else if (name === 'f') this.cell.hasFormula = true;
+    else if (name === 'rPh') this.isPhonetic = true;
+    else if (name === (this.cell.type === 'inlineStr' ? 't' : 'v')) {
+      this.isInValue = !this.isPhonetic;
+      this.cell.value ??= '';
+    } else if (name === 't') throw unreadable('a cell holds text and says that it does not');
+  }
+
+  text(text: string): void {
+    if (!this.isInValue || this.cell === undefined) return;
+    if ((this.characters += text.length) > LONGEST_ROW) throw tooLarge('a row of the workbook holds too much text');
+    this.cell.value = (this.cell.value ?? '') + text;
+  }
+
+  close(name: string): void {
+    this.isInValue = false;
+    if (name === 'sheetData') this.isInData = false;
+    else if (name === 'rPh') this.isPhonetic = false;
+    else if (name === 'c' && this.cell !== undefined) {
+      const value = cellValue(this.cell, this.shared);
+      if (value !== null) this.row?.cells.push([this.column, value]);
+      this.cell = undefined;
+    } else if (name === 'row' && this.row !== undefined) {
+      if (this.row.cells.length > 0) this.finished.push(this.row);
+      this.row = undefined;
+    }
+  }
+
+  private beginRow(stated: string | undefined): void {
+    const number = stated === undefined ? this.rowNumber + 1 : Number(stated);
+    if (this.row !== undefined || !Number.isInteger(number) || number <= this.rowNumber) throw outOfOrder();
+    if (number > MOST_ROWS) throw tooLarge('the workbook has more rows than a sheet may');
+    this.row = { number, cells: [] };
+    this.rowNumber = number;
+    this.column = 0;
+    this.characters = 0;
+  }
+
+  private beginCell(attribute: Attributes): void {
+    const stated = attribute('r');
+    const [, letters = '', row] = /^([A-Z]{1,9})(\d+)$/.exec(stated ?? '') ?? [];
+    const column = stated === undefined ? this.column + 1 : columnOf(letters);
+    const isInItsRow = this.row !== undefined && (stated === undefined || Number(row) === this.rowNumber);
+    if (!isInItsRow || this.cell !== undefined || column <= this.column) throw outOfOrder();
+    if (column > MOST_COLUMNS) throw tooLarge('the workbook has more columns than a sheet may');
+    this.column = column;
+    this.cell = { type: attribute('t') ?? 'n', style: Number(attribute('s') ?? 0), hasFormula: false };
+  }
+}
+
+/** From the first row to the last that holds something, each as far as its last filled cell; read as they are asked for. */
+export async function* sheetRows(zip: Buffer, part: ZipEntry, shared: Shared): AsyncGenerator<SheetCell[]> {
+  const collector = new RowCollector(shared);
+  let given = 0;
+  for await (const _ of parseInPieces(zip, part, collector)) {
+    for (const { number, cells } of collector.finished.splice(0)) {
+      while ((given += 1) < number) {
+        if (given % EMPTY_ROWS_AT_A_TIME === 0) await setImmediate();
+        yield [];
+      }
+      const row = new Array<SheetCell>(cells.at(-1)?.[0] ?? 0).fill(null);
+      for (const [column, value] of cells) row[column - 1] = value;
+      yield row;
+    }
+  }
+}
