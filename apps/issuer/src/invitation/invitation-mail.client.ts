@@ -27,6 +27,7 @@ export class InvitationMail {
         subject: mailSubject,
         text: `${mailText}\n\n${link}\n\n${linkAskAgain}\n`,
         headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language },
+        signal: AbortSignal.timeout(2 * TIMEOUT_MS), // an answer that trickles begins the others anew
       });
     } catch (error) {
       // What a mail host answers names whom it was for.

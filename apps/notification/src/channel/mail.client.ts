@@ -26,6 +26,8 @@ interface Mail {
 /** The SMTP server, over a small pool of connections with deadlines. */
 @Injectable()
 export class MailClient implements OnApplicationShutdown {
+  /** For a mail as a whole, with its wait for a connection: every byte of an answer that trickles begins the other deadlines anew. */
+  readonly patienceMs: number = 15 * 60_000;
   private readonly transport: Transporter;
   private readonly application: string;
 
@@ -71,6 +73,7 @@ export class MailClient implements OnApplicationShutdown {
         html,
         messageId: `<${id}@${from.split('@').at(-1)?.replace('>', '') ?? 'localhost'}>`,
         headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language, ...headers },
+        signal: AbortSignal.timeout(this.patienceMs),
       });
     } catch (error) {
       throw smtpFailure(error);
