@@ -105,24 +105,30 @@ const FURTHER_CHILDREN = `SELECT absent.revision + 1, false, child FROM jsonb_ar
     WHERE w.return_id = v.return_id AND NOT jsonb_path_query_array(w.persons, ${CHILDREN_ALONG}) ? child ORDER BY w.revision DESC LIMIT 1) absent
   WHERE d.name = 'dependentChildren' AND absent.facts ->> d.name = d.value`;
 
+/** Each place of risk of `return_revision v` that was not there from the start. */
+const FURTHER_PLACES = `SELECT absent.revision + 1, absent.excluded_places = '{}', place FROM unnest(v.excluded_places) place
+  CROSS JOIN LATERAL (SELECT w.revision, w.excluded_places FROM return_revision w
+    WHERE w.return_id = v.return_id AND place <> ALL (w.excluded_places) ORDER BY w.revision DESC LIMIT 1) absent
+  WHERE d.name = 'placesOfRisk'`;
+
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not, or the last at which it happened again. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
-      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'child', news.child,
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'which', news.which,
       'wasUnknown', news.was_unknown AND NOT EXISTS (
         SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.revision < since.revision
            AND (w.facts ? d.name OR d.name = 'isChild' AND w.facts ? 'ageBand')),
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id
-            AND x.revision <= CASE WHEN news.child IS NULL THEN (${FIRST_IN_DANGER}) ELSE since.revision END)))), '[]')
-    FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
-    CROSS JOIN LATERAL (((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown, NULL AS child FROM return_revision w
+            AND x.revision <= CASE WHEN news.which IS NULL THEN (${FIRST_IN_DANGER}) ELSE since.revision END)))), '[]')
+    FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}, ('placesOfRisk', NULL)) d (name, value)
+    CROSS JOIN LATERAL (((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown, NULL AS which FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1)
       UNION ALL SELECT w.revision, false, NULL FROM return_revision w
       WHERE w.return_id = v.return_id AND (SELECT a.payload -> 'happenedAgain' ? d.name FROM act a WHERE a.act_id = w.act_id)
-      ORDER BY revision DESC, was_unknown LIMIT 1) UNION ALL ${FURTHER_CHILDREN}) news
+      ORDER BY revision DESC, was_unknown LIMIT 1) UNION ALL ${FURTHER_CHILDREN} UNION ALL ${FURTHER_PLACES}) news
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = news.revision
-    WHERE v.revision > 1 AND v.facts ->> d.name = d.value
+    WHERE v.revision > 1 AND v.facts ->> d.name IS NOT DISTINCT FROM d.value
       AND (d.name <> ALL ('{${Object.keys(SITUATIONS).join(',')}}') OR d.name IN (${ONCE_OTHERWISE})))`;
 
 const DOUBT_VALUES = Object.entries(DOUBTS).map(

@@ -1,10 +1,12 @@
-import { UNDER_18 } from '@safeguard/contracts';
+import { countryOfRegion, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import { GRAVE_FACTORS } from '../facts/grave-facts.js';
 import { hers } from './her-papers.js';
 import type { Dated, Filing, OfPersons, Paper } from './her-papers.js';
 
-type Dangers = Readonly<Partial<Record<FactName, readonly string[]>>>;
+/** A fact, or the places of risk: of these each is a danger by itself. */
+type DangerName = FactName | 'placesOfRisk';
+type Dangers = Readonly<Partial<Record<DangerName, readonly string[]>>>;
 
 /** What somebody concluded on a paper, and the dangers that it had to weigh. */
 interface Conclusion {
@@ -38,8 +40,11 @@ const WITHOUT_PARENT: Dangers = { childSituation: ['separated', 'unaccompanied']
 /** She proves to be a child (RF-07, RF-18), or one travels along (F-PR-02). Derived, and so nobody's warning. */
 const A_CHILD: Dangers = { isChild: YES, dependentChildren: YES };
 
-/** Ours. The grave factors RF-01 to RF-07 and a child for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
-const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...A_CHILD, ...FORCE };
+/** SG-02, "for this place", and SG-09: where she goes proves to be where she was recruited, or has a place that she must keep away from. */
+const A_PLACE: Dangers = { recruitedInReturnRegion: YES, placesOfRisk: [] };
+
+/** Ours. The grave factors RF-01 to RF-07, a child and a place for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
+const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...A_CHILD, ...A_PLACE, ...FORCE };
 const AROUND_BIRTH: Dangers = { pregnancy: ['late', 'recent-birth'] };
 const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, ...AROUND_BIRTH };
 
@@ -91,9 +96,9 @@ export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FUR
 
 /** A danger that the file holds, and did not hold from the start or has heard of again since. */
 export interface NewDanger extends Filing {
-  readonly name: FactName;
-  /** Of `dependentChildren`: who joined while it was `yes` already. */
-  readonly child?: string | null;
+  readonly name: DangerName;
+  /** Of `dependentChildren`: who joined while it was `yes` already. Of `placesOfRisk`: the place. */
+  readonly which?: string | null;
   /** No revision before it had an answer. */
   readonly wasUnknown: boolean;
   /** What lay on the file when it came, also where that was taken back since; left out while it is being added. */
@@ -101,6 +106,7 @@ export interface NewDanger extends Filing {
 }
 
 export interface Endangered extends OfPersons {
+  readonly facts: Facts;
   readonly newDangers: readonly NewDanger[];
 }
 
@@ -113,6 +119,7 @@ export const mayBeChildAlong = ({ role, ageBand, countsAsChild }: CodedPerson): 
 interface Travelling {
   readonly facts: Facts;
   readonly persons: readonly CodedPerson[];
+  readonly excludedPlaces: readonly string[];
 }
 
 const childrenAlong = ({ facts, persons }: Travelling): string[] =>
@@ -138,14 +145,24 @@ export function dangersAfter(
   const joined = were.length === 0 ? [] : are.filter((child) => !were.includes(child));
   const now = { revision: Infinity, on: today, wasUnknown: false };
   return [
-    ...held.filter(({ child }: NewDanger) => child == null || are.includes(child)),
-    ...joined.map((child) => ({ name: 'dependentChildren' as const, child, ...now })),
+    ...held.filter(({ which }: NewDanger) => which == null || are.includes(which)),
+    ...joined.map((which) => ({ name: 'dependentChildren' as const, which, ...now })),
+    ...next.excludedPlaces.flatMap((which) =>
+      file.excludedPlaces.includes(which)
+        ? file.newDangers.filter((danger) => danger.which === which)
+        : [{ name: 'placesOfRisk' as const, which, ...now, wasUnknown: file.excludedPlaces.length === 0 }],
+    ),
     ...again.map((name) => ({ name, ...now })),
   ];
 }
 
-export const bringsChild = ({ newDangers }: Endangered): boolean =>
-  newDangers.some(({ name, revision }) => name in A_CHILD && revision === Infinity);
+/** A place of risk in another country is for the travel plan (EV-22) to weigh. */
+const lieAhead = ({ newDangers, facts }: Endangered): NewDanger[] =>
+  newDangers.filter(({ name, which }) => name !== 'placesOfRisk' || countryOfRegion(which ?? '') === facts.destinationCountry);
+
+/** Whether the change at hand brings a danger that no statement warns of. */
+export const bringsChildOrPlace = (file: Endangered): boolean =>
+  lieAhead(file).some(({ name, revision }) => (name in A_CHILD || name in A_PLACE) && revision === Infinity);
 
 /** To fill in a blank on the day on which a paper was filed is copying what it says. */
 const isFiledBefore = ({ filed }: Dated, danger: NewDanger): boolean =>
@@ -158,7 +175,7 @@ function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Dated[]): bool
 }
 
 function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: Endangered): P[] {
-  const weighed = file.newDangers.filter(({ name }) => name in dangers);
+  const weighed = lieAhead(file).filter(({ name }) => name in dangers);
   return alike.filter((paper) =>
     weighed.some((danger) => !knowsOf(danger, paper, [...alike, ...hers(paper.kind, danger.papersThen ?? [], file)])),
   );

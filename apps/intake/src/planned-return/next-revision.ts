@@ -26,7 +26,7 @@ import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
 import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
-import { bringsChild, concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
+import { bringsChildOrPlace, concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
 import type { NewDanger, Situated } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
@@ -211,7 +211,7 @@ export function nextRevision(
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.
-  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision, patch.happenedAgain, today) };
+  const endangered = { ...counting, newDangers: dangersAfter(file, { ...asTold.revision, excludedPlaces }, patch.happenedAgain, today) };
   const evidence = evidenceOnFile(endangered, added);
   const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
   const forGuardian = agreedAsAdult(file.facts, asTold.revision.facts);
@@ -220,7 +220,7 @@ export function nextRevision(
     ? asTold
     : prepareRevision({ ...stated, evidence, facts: nextFacts(told, outdated, forGuardian) }, statedNow);
   // Bad news is heard also where the request repeats a conclusion that does not stand.
-  const isHeard = bringsChild(endangered) || isBadNews(file, patch, asTold.revision, added);
+  const isHeard = bringsChildOrPlace(endangered) || isBadNews(file, patch, asTold.revision, added);
   const refusals = isHeard ? asTold.problems : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;

@@ -1276,6 +1276,30 @@ describe('evidence', () => {
       expect(await onFile()).toEqual(['outdated', true]);
     });
 
+    const known = { place: 'AL-01' };
+    const recruitedThere = [...(baselineFacts().traffickingPlaces as object[]), { country: 'AL', region: 'AL-11', stage: 'recruitment' }];
+    test.each([
+      ['a further place of risk', { placesOfRisk: [known, { place: 'AL-02' }] }, {}],
+      ['word that she was recruited where she returns', {}, { traffickingPlaces: recruitedThere }],
+    ])('%s outdates assessment and safety plan, also beside a repeated "done"', async (_what, news, facts) => {
+      const { caseRef } = await registered(baseline({ placesOfRisk: [known] }));
+      const plan = record({ kind: 'EV-02', issuerRole: 'counsellor' });
+      const onFile = async () => {
+        const view = (await viewOf(caseRef)) as ReturnView;
+        return [view.facts['assessmentStatus'], ...view.evidence.filter(({ kind }) => kind === 'EV-02').map(({ counts }) => counts)];
+      };
+      const done = { assessmentStatus: 'done' };
+      await says(caseRef, { evidence: [plan] });
+      await says(caseRef, { placesOfRisk: [known, { place: 'IT-21' }] });
+      expect(await onFile()).toEqual(['done', true]);
+      expect(await says(caseRef, { ...news, facts: { ...facts, ...done } })).toMatchObject({ changed: true });
+      expect(await onFile()).toEqual(['outdated', false]);
+      expect(await says(caseRef, { facts: done })).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+      await says(caseRef, { facts: done, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' }), plan] });
+      await says(caseRef, { facts: { otherDebts: 'yes' } });
+      expect(await onFile()).toEqual(['done', false, true]);
+    });
+
     const again = { happenedAgain: ['threatsReceived'] };
     const saying = (facts: Record<string, string>) => registered(baseline({ facts: baselineFacts(facts) }));
 
@@ -1338,7 +1362,7 @@ describe('evidence', () => {
         { pointer: '#/happenedAgain/2', rule: 'fact-author' },
       ]);
       const outdating = DANGERS.filter(({ value }) => value === 'yes').map(({ name }) => name);
-      expect(new Set([...MAY_HAPPEN_AGAIN, 'isChild', 'dependentChildren'])).toEqual(new Set(outdating));
+      expect(new Set([...MAY_HAPPEN_AGAIN, 'isChild', 'dependentChildren', 'recruitedInReturnRegion'])).toEqual(new Set(outdating));
     });
 
     test('SG-23: what she signed while she may have been coerced is not made good by a later counselling', async () => {
