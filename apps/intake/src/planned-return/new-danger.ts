@@ -67,8 +67,8 @@ const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readon
   },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
   { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...FORCE } },
-  // SG-31, SG-35: she was heard about going with somebody, and escort and reception were planned for that.
-  { kinds: ['EV-21', 'EV-22'], dangers: WITHOUT_PARENT },
+  // SG-23, SG-31, SG-35: consent was given and she was heard for going with somebody, and escort and reception were planned for that.
+  { kinds: ['EV-12', 'EV-21', 'EV-22'], dangers: WITHOUT_PARENT },
   { kinds: ['EV-08', 'EV-10', 'EV-27'], dangers: FORCE },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
   // SG-28, SG-36: treatment for one ailment says nothing of the next.

@@ -1497,7 +1497,7 @@ describe('evidence', () => {
       await says(caseRef, { evidence: papers });
       expect(await assessmentAfter(caseRef, { facts: { childSituation: 'unaccompanied' } })).toBe('outdated');
       expect(await assessmentAfter(caseRef, assessedAnew(...papers, record({ kind: 'EV-22', issuerRole: 'officer' })))).toBe('done');
-      expect((await notCountingAfter(caseRef, {})).sort()).toEqual(['EV-18', 'EV-21', 'EV-22']);
+      expect((await notCountingAfter(caseRef, {})).sort()).toEqual(['EV-12', 'EV-18', 'EV-21', 'EV-22']);
     });
 
     test.each(['no', 'unknown'])(
