@@ -20,9 +20,9 @@ export default {
   setupFiles: ['reflect-metadata', '<rootDir>/deploy/local/jest-seed.mjs', '<rootDir>/deploy/local/jest-deprecations.mjs'],
   globalSetup: '<rootDir>/deploy/local/jest-global-setup.mjs',
   globalTeardown: '<rootDir>/deploy/local/jest-global-teardown.mjs',
-  maxWorkers: 3, // on two cores: they often wait for database and broker
-  // What a file leaves in memory stays with the worker: it is renewed before three of them fill a small machine.
-  workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 12), 2e9)),
+  maxWorkers: 4, // on two cores: they often wait for database and broker, and three left a twelfth of the time unused
+  // What a file leaves in memory stays with the worker: it is renewed before four of them fill a small machine.
+  workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 16), 2e9)),
   // Patience, not a demand on speed: a busy machine must not fail what is right.
   testTimeout: 180_000,
 };
