@@ -16,6 +16,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
 import { LinksJudgeConflicts1781900200100 } from '../migrations/1781900200100-links-judge-conflicts.js';
+import { BarredBeforeTheLink1782200000000 } from '../migrations/1782200000000-barred-before-the-link.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -223,11 +224,66 @@ describe('one pair of eyes', () => {
       const [file, owner, migration] = [await assessed(), await intake.connectionOfOwner(), new LinksJudgeConflicts1781900200100()];
       await approveAndSuspend(file);
       await intake.act('omar.officer', file, 'reconfirmation', SECOND);
-      await migration.down(owner as never);
+      const later = new BarredBeforeTheLink1782200000000();
+      for (const each of [later, migration]) await each.down(owner as never);
       await link(await account('omar.officer'), ASSESSOR);
       const before = await intake.stateOf(file);
       await migration.up(owner as never);
-      expect([before, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
+      const after = await intake.stateOf(file);
+      await later.up(owner as never);
+      expect([before, after]).toEqual(['approved', 'suspended']);
+    });
+
+    /** Each answers the account that did it. */
+    const FREEING = {
+      'took back a failed look': async ({ returnId }: CaseFile): Promise<string> => {
+        const [looked, user] = [await act(intake.acts, returnId, 'recheck'), 'https://accounts.example|taker'];
+        await intake.acts.query(
+          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', now(), $2)`,
+          [returnId, looked],
+        );
+        await becomes(intake.acts, { user });
+        await act(intake.acts, returnId, 'retract', looked);
+        await becomes(intake.acts, OLGA);
+        return user;
+      },
+      'ended a general stop': async (): Promise<string> => {
+        const paper = { document: 'C 12/26', reasons: REASONS };
+        const { body } = await intake.post('mona.monitor', '/api/suspensions', { source: 'court', country: 'NG', ...paper });
+        expect((await intake.post('mona.monitor', `/api/suspensions/${String(body.suspensionId)}/end`, paper)).status).toBe(200);
+        return account('mona.monitor');
+      },
+    };
+
+    describe.each(Object.entries(FREEING))('to be whoever %s', (_, free) => {
+      test('suspends what they signed afterwards', async () => {
+        const file = await intake.given();
+        const other = await free(file);
+        expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+        await link(await account('omar.officer'), other);
+        expect(await intake.stateOf(file)).toBe('suspended');
+        expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+      });
+
+      test('suspends what they re-confirmed, and spoils no signature from before', async () => {
+        const file = await intake.given();
+        await approveAndSuspend(file);
+        const other = await free(file);
+        expect((await intake.act('omar.officer', file, 'reconfirmation', SECOND)).body).toMatchObject({ state: 'approved' });
+        await link(await account('olga.officer'), other);
+        expect(await intake.stateOf(file)).toBe('approved');
+        await link(await account('omar.officer'), other);
+        expect(await intake.stateOf(file)).toBe('suspended');
+      });
+
+      test('ends their first signature', async () => {
+        const file = await intake.given({ level: 'high' });
+        const other = await free(file);
+        await intake.act('selim.senior', file, 'decision', APPROVE);
+        await link(await account('selim.senior'), other);
+        expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).status).toBe(409);
+        await decideAnew(file);
+      });
     });
 
     test('suspends what the assessor only re-confirmed, until another does', async () => {

@@ -308,6 +308,8 @@ import { HappenedAgain1782100000000 } from './1782100000000-happened-again.js';
 import { EveryStopCounts1782100300000 } from './1782100300000-every-stop-counts.js';
 import { EachChildThatStays1782100300100 } from './1782100300100-each-child-that-stays.js';
 import { NoLevelRises1782100400000 } from './1782100400000-no-level-rises.js';
+import { BarredBeforeTheLink1782200000000 } from './1782200000000-barred-before-the-link.js';
+import { DetainedOnAnotherFile1782200100000 } from './1782200100000-detained-on-another-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -619,6 +621,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EveryStopCounts1782100300000,
   EachChildThatStays1782100300100,
   NoLevelRises1782100400000,
+  BarredBeforeTheLink1782200000000,
+  DetainedOnAnotherFile1782200100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -38,6 +38,7 @@ import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-stand
 import { NeitherHiddenNorAnswered1781700900000 } from '../migrations/1781700900000-neither-hidden-nor-answered.js';
 import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 import { HappenedAgain1782100000000 } from '../migrations/1782100000000-happened-again.js';
+import { DetainedOnAnotherFile1782200100000 } from '../migrations/1782200100000-detained-on-another-file.js';
 import { SamePersonWorker } from './same-person.worker.js';
 import { SecondLookService } from './second-look.service.js';
 
@@ -721,6 +722,8 @@ test.each([
   [{ pregnancy: 'late' }, { pregnancy: 'early' }],
   [{ shareWithPartner: 'no' }, { shareWithPartner: 'yes' }],
   [{ lgbti: 'yes' }, {}],
+  [{ detained: 'yes' }, { detained: 'no' }],
+  [{ entryBan: 'yes' }, { entryBan: 'no' }],
   [{ familySupport: 'none' }, { familySupport: 'supportive' }],
 ])('%j on a plan that is ended halts a next file that says %j', async (before, facts) => {
   const persons = [{ identity: somebody() }];
@@ -766,6 +769,7 @@ const buildingOnIt = [
   new NotShedWithTheOldFile1780600000001(),
   new EnteredAgainByName1781200200000(),
   new HappenedAgain1782100000000(),
+  new DetainedOnAnotherFile1782200100000(),
 ];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {

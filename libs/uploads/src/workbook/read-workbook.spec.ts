@@ -53,7 +53,10 @@ describe('reads as read-excel-file does', () => {
       fc.constantFrom('<&>"\'', ' a\nb ', '007').map((value) => ({ value })),
       fc.double({ noNaN: true, noDefaultInfinity: true }).map((value) => ({ value, type: Number, format: '#,##0.00' })),
       fc.boolean().map((value) => ({ value, type: Boolean })),
-      fc.record({ value: day, type: fc.constant(Date), format: fc.constantFrom('dd.mm.yyyy', 'd mmm yy hh:mm AM/PM') }, { noNullPrototype: true }),
+      fc.record(
+        { value: day, type: fc.constant(Date), format: fc.constantFrom('dd.mm.yyyy', 'd mmm yy hh:mm AM/PM') },
+        { noNullPrototype: true },
+      ),
     );
     const rows = fc.array(fc.array(cell, { minLength: 1 }), { minLength: 1 });
     const isTheSame = async (data: unknown): Promise<void> => expectAsLibrary(await writeXlsx(data as never[][]).toBuffer());
