@@ -35,11 +35,14 @@ export class HandOverService {
    * Moves alarms that arrived after the hand-over, from a service that had not heard of it. Then come the calls that were put off, for
    * whoever has the case by now: returns how many.
    */
-  reconcile(): Promise<number> {
-    return this.transactions.run(SYSTEM, async (tx) => {
+  async reconcile(): Promise<number> {
+    await this.transactions.run(SYSTEM, async (tx) => {
       await this.move(tx);
+      await forgetHandOvers(tx, new Date(this.clock.now().getTime() - KNOWN_MS));
+    });
+    // By itself: a call that fails keeps no alarm from moving.
+    return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      await forgetHandOvers(tx, new Date(at.getTime() - KNOWN_MS));
       const due = await closePutOff(tx, at, AT_A_TIME);
       await this.replace(tx, due, at);
       return due.length;

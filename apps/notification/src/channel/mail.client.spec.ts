@@ -22,6 +22,7 @@ test('a host that trickles its answer without end is hung up on', async () => {
   });
   const client = Object.assign(new MailClient(config, {} as SecretBox), { patienceMs: 300 });
   const mail = { id: '1', address: 'reader@example.org', language: 'en', subject: 'A', text: 'B', html: 'B' };
-  await expect(client.carry(mail)).rejects.toMatchObject({ meaning: { of: 'host', isUnanswered: true } });
+  // Not "may have arrived", which is tried ever more seldom: so ends also what only waited for a connection.
+  await expect(client.carry(mail)).rejects.toHaveProperty('meaning', { of: 'host' });
   await once(host.close(), 'close'); // which waits for its connections
 }, 20_000);

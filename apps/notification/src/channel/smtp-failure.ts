@@ -8,7 +8,7 @@ const NO_MAILBOX = /^5\d\d[ -](?:5\.1\.(?:[1236]|10)|5\.2\.1)\b|^55\d.*(?:user u
 /** It closes the connection, or wants TLS or a password first, whichever command it says so to. */
 const OF_HOST = [421, 530, 535];
 /** After the greeting. Nodemailer does not say whether the mail had been handed over by then. */
-const UNANSWERED = ['Timeout', 'Connection closed unexpectedly', 'Message sending aborted'];
+const UNANSWERED = ['Timeout', 'Connection closed unexpectedly'];
 
 /** Of what nodemailer throws. */
 export function smtpFailure(error: unknown): SendFailure {
