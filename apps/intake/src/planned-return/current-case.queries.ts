@@ -86,7 +86,8 @@ const DATED_PAPERS = `SELECT json_build_object('kind', e.kind, 'outcome', e.outc
 
 /** Not by the present value: from a late pregnancy to a recent birth and back is no new beginning. */
 const FIRST_IN_DANGER = `SELECT min(w.revision) FROM return_revision w
-  WHERE w.return_id = v.return_id AND w.facts ->> d.name = ANY ('{${[...new Set(DANGERS.map(({ value }) => value))].join(',')}}')`;
+  WHERE w.return_id = v.return_id AND (w.facts ->> d.name = ANY ('{${[...new Set(DANGERS.map(({ value }) => value))].join(',')}}')
+    OR news.which = ANY (w.excluded_places))`;
 
 const SITUATION_VALUES = Object.entries(SITUATIONS).map(([name, values]) => `('${name}', '{${values.join(',')}}'::text[])`);
 
@@ -95,7 +96,8 @@ const ONCE_OTHERWISE = `SELECT s.name FROM (VALUES ${SITUATION_VALUES.join(', ')
 
 /** Unpacks each earlier revision once, not once for every danger. */
 const ONCE_KNOWN = `SELECT DISTINCT jsonb_object_keys(w.facts - ARRAY(SELECT jsonb_object_keys(v.facts))) FROM return_revision w
-  WHERE w.return_id = v.return_id AND w.revision < v.revision`;
+  WHERE w.return_id = v.return_id AND w.revision < v.revision
+  UNION SELECT 'placesOfRisk' FROM return_revision w WHERE w.return_id = v.return_id AND w.excluded_places <> '{}'`;
 
 const CHILDREN_ALONG = `'$[*] ? (@.role == "accompanying" && (${BANDS_OF_A_CHILD.map((band) => `@.ageBand == "${band}"`).join(' || ')} || @.countsAsChild == "yes")).personRef'`;
 
@@ -106,8 +108,8 @@ const FURTHER_CHILDREN = `SELECT absent.revision + 1, false, child FROM jsonb_ar
   WHERE d.name = 'dependentChildren' AND absent.facts ->> d.name = d.value`;
 
 /** Each place of risk of `return_revision v` that was not there from the start. */
-const FURTHER_PLACES = `SELECT absent.revision + 1, absent.excluded_places = '{}', place FROM unnest(v.excluded_places) place
-  CROSS JOIN LATERAL (SELECT w.revision, w.excluded_places FROM return_revision w
+const FURTHER_PLACES = `SELECT absent.revision + 1, true, place FROM unnest(v.excluded_places) place
+  CROSS JOIN LATERAL (SELECT w.revision FROM return_revision w
     WHERE w.return_id = v.return_id AND place <> ALL (w.excluded_places) ORDER BY w.revision DESC LIMIT 1) absent
   WHERE d.name = 'placesOfRisk'`;
 
@@ -116,11 +118,11 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
       'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'which', news.which,
       'wasUnknown', news.was_unknown AND NOT EXISTS (
         SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.revision < since.revision
-           AND (w.facts ? d.name OR d.name = 'isChild' AND w.facts ? 'ageBand')),
+           AND (w.facts ? d.name OR d.name = 'isChild' AND w.facts ? 'ageBand' OR d.name = 'placesOfRisk' AND w.excluded_places <> '{}')),
       'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id
-            AND x.revision <= CASE WHEN news.which IS NULL THEN (${FIRST_IN_DANGER}) ELSE since.revision END)))), '[]')
+            AND x.revision <= CASE WHEN news.which IS NULL OR d.name = 'placesOfRisk' THEN (${FIRST_IN_DANGER}) ELSE since.revision END)))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}, ('placesOfRisk', NULL)) d (name, value)
     CROSS JOIN LATERAL (((SELECT w.revision + 1 AS revision, w.facts ->> d.name IS NULL AS was_unknown, NULL AS which FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1)

@@ -30,8 +30,8 @@ export interface Situated {
   readonly facts: Facts;
   /** Those of `SITUATIONS` that had another known value in any revision so far. */
   readonly onceOtherwise: readonly FactName[];
-  /** Facts that are unknown now and were known in some revision. */
-  readonly onceKnown: readonly FactName[];
+  /** Facts that are unknown now and were known in some revision; `placesOfRisk` where any has had one. */
+  readonly onceKnown: readonly DangerName[];
 }
 
 /** RF-07. */
@@ -150,7 +150,7 @@ export function dangersAfter(
     ...next.excludedPlaces.flatMap((which) =>
       file.excludedPlaces.includes(which)
         ? file.newDangers.filter((danger) => danger.which === which)
-        : [{ name: 'placesOfRisk' as const, which, ...now, wasUnknown: file.excludedPlaces.length === 0 }],
+        : [{ name: 'placesOfRisk' as const, which, ...now, wasUnknown: !file.onceKnown.includes('placesOfRisk') }],
     ),
     ...again.map((name) => ({ name, ...now })),
   ];

@@ -1300,6 +1300,31 @@ describe('evidence', () => {
       expect(await onFile()).toEqual(['done', false, true]);
     });
 
+    test('first places of risk are copied from the papers of that day; to empty the list makes none the first again', async () => {
+      const { caseRef } = await registered();
+      const assessmentWith = async (placesOfRisk: object[]) => {
+        await says(caseRef, { placesOfRisk });
+        await says(caseRef, { facts: { otherDebts: placesOfRisk.length === 0 ? 'no' : 'yes' } });
+        return ((await viewOf(caseRef)) as ReturnView).facts.assessmentStatus;
+      };
+      expect([await assessmentWith([known]), await assessmentWith([])]).toEqual(['done', 'done']);
+      expect(await assessmentWith([{ place: 'AL-02' }])).toBe('outdated');
+      expect(await says(caseRef, { facts: { assessmentStatus: 'done' } })).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+    });
+
+    test('a safety plan from before a place is the same when both are taken off and filed again', async () => {
+      const { caseRef } = await registered(baseline({ placesOfRisk: [known] }));
+      const [evidence, placesOfRisk] = [
+        [record({ kind: 'EV-02', issuerRole: 'counsellor', validFrom: dayFromNow(-2) })],
+        [known, { place: 'AL-02' }],
+      ];
+      const { evidenceIds } = await says(caseRef, { evidence });
+      await says(caseRef, { placesOfRisk });
+      await withdraws(caseRef, evidenceIds[0] as string);
+      for (const change of [{ placesOfRisk: [known] }, { placesOfRisk }, { evidence }]) await says(caseRef, change);
+      expect(((await viewOf(caseRef)) as ReturnView).evidence.filter(({ kind }) => kind === 'EV-02')).toMatchObject([{ counts: false }]);
+    });
+
     const again = { happenedAgain: ['threatsReceived'] };
     const saying = (facts: Record<string, string>) => registered(baseline({ facts: baselineFacts(facts) }));
 
