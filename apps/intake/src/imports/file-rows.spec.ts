@@ -179,23 +179,23 @@ const SHEET = (rows: string): Buffer =>
   Buffer.from(
     `<?xml version="1.0"?><worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>${rows}</sheetData></worksheet>`,
   );
+const partsOf = (sheet: Buffer, declared?: number, properties = ''): Parameters<typeof archive>[0] => [
+  { name: 'xl/worksheets/sheet1.xml', content: sheet, ...(declared === undefined ? {} : { declared }) },
+  {
+    name: 'xl/workbook.xml',
+    content: Buffer.from(
+      `<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">${properties}<sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>`,
+    ),
+  },
+  {
+    name: 'xl/_rels/workbook.xml.rels',
+    content: Buffer.from(
+      '<?xml version="1.0"?><Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet1.xml"/></Relationships>',
+    ),
+  },
+];
 const workbook = (sheet: Buffer, declared?: number, properties = '', ...more: Parameters<typeof archive>[0]): Buffer =>
-  archive([
-    { name: 'xl/worksheets/sheet1.xml', content: sheet, ...(declared === undefined ? {} : { declared }) },
-    {
-      name: 'xl/workbook.xml',
-      content: Buffer.from(
-        `<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">${properties}<sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>`,
-      ),
-    },
-    {
-      name: 'xl/_rels/workbook.xml.rels',
-      content: Buffer.from(
-        '<?xml version="1.0"?><Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet1.xml"/></Relationships>',
-      ),
-    },
-    ...more,
-  ]);
+  archive([...partsOf(sheet, declared, properties), ...more]);
 const CELL = (ref: string, text: string): string => `<c r="${ref}" t="inlineStr"><is><t>${text}</t></is></c>`;
 
 /** Every cell is the same text, as long as a cell may be; the workbook holds it once. */
@@ -262,6 +262,15 @@ describe('XLSX', () => {
       '<c r="E1"/><c r="F1"><f>X1</f><v>2</v></c>',
     ].join('');
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#N/A', '#N/A', '#N/A', '', '', '2']]);
+  });
+
+  test('a hidden first sheet is not taken for the register', async () => {
+    const hidden = '<sheets><sheet name="Old" state="hidden" r:id="rId1"/></sheets>';
+    const content = archive([
+      ...partsOf(SHEET('')).filter(({ name }) => name !== 'xl/workbook.xml'),
+      { name: 'xl/workbook.xml', content: Buffer.from(`<workbook>${hidden}</workbook>`) },
+    ]);
+    await expect(all(xlsxRows(bytes(content)))).rejects.toMatchObject({ rule: 'xlsx', detail: expect.stringContaining('hidden') });
   });
 
   test('a workbook made by hand is read', async () => {

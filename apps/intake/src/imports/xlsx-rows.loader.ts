@@ -47,7 +47,9 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
     const bytes = await gathered(file);
     const entries = [...zipEntries(bytes, broken, MAX_ENTRIES)];
     if (!entries.some(({ name }) => name === 'xl/workbook.xml')) throw broken('the file is no XLSX workbook');
-    for await (const { of, rows } of readWorkbook(bytes, entries)) {
+    for await (const { isHidden, of, rows } of readWorkbook(bytes, entries)) {
+      // It may be last month's register, while the sender looks at this month's.
+      if (isHidden) throw broken('the first sheet is hidden, and only that would be read: delete it, or move it back');
       onSheets?.(of);
       yield* asText(rows);
       return;

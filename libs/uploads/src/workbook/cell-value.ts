@@ -1,6 +1,7 @@
+import { isDay } from '@safeguard/contracts';
 import { unreadable } from './refused-workbook.js';
 
-/** `null`: empty. `error`: a formula that failed (`#REF!`) or was saved without its result (`#N/A`). Texts are trimmed. */
+/** `null`: empty. `error`: a formula that failed (`#REF!`) or was saved without its result (`#N/A`), or a date that is none. Texts are trimmed. */
 export type SheetCell = string | number | boolean | Date | { readonly error: string } | null;
 
 /** What the cells of all sheets refer to. */
@@ -33,8 +34,8 @@ const BUILT_IN_DATES = [
 
 /** By its number, and by its code where the workbook defines one. */
 export function isDateFormat(id: number, code = ''): boolean {
-  if (BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last)) return true;
   const signs = code.toLowerCase().replace(/"[^"]*"|[\\_*].|\[(?![hms]+\])[^[\]]*\]|am\/pm|a\/p|(?<=s\]?)[.,]0+/g, ' ');
+  if (BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last)) return !/[0#]/.test(signs);
   return signs.split(';').some((section) => /[dmyhs]/.test(section) && !/[0#?%]|[^\P{sc=Latin}dmyhsea]/u.test(section));
 }
 
@@ -42,12 +43,15 @@ export function isDateFormat(id: number, code = ''): boolean {
 export const plainText = (text: string): string =>
   text.replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))).trim();
 
-function valid(date: Date): Date {
-  if (Number.isNaN(date.getTime())) throw unreadable('a cell holds an impossible date');
-  return date;
-}
+/** As a telephone number in a cell for dates: wrong in its row alone. */
+const NO_DATE = { error: '#VALUE!' };
+const valid = (date: Date): SheetCell => (Number.isNaN(date.getTime()) ? NO_DATE : date);
 
-function numberOrDate(value: string, style: number, { dateStyles, countsFrom1904 }: Shared): number | Date {
+/** A time without a zone is that of the sheet, wherever it is read. */
+const writtenDate = (value: string): SheetCell =>
+  isDay(value.slice(0, 10)) ? valid(new Date(/T[\d:.]+$/.test(value) ? `${value}Z` : value)) : NO_DATE;
+
+function numberOrDate(value: string, style: number, { dateStyles, countsFrom1904 }: Shared): SheetCell {
   const number = Number(value);
   const isDate = dateStyles[style] ?? (style === 0 ? false : undefined);
   if (!Number.isFinite(number) || isDate === undefined) throw unreadable('a cell holds no number, or one of an unknown format');
@@ -74,8 +78,7 @@ export function cellValue({ type, style, hasFormula, value }: WrittenCell, share
       if (!['0', '1'].includes(value)) throw unreadable('a cell is neither true nor false');
       return value === '1';
     case 'd':
-      // A time without a zone is that of the sheet, wherever it is read.
-      return valid(new Date(/T[\d:.]+$/.test(value) ? `${value}Z` : value));
+      return writtenDate(value);
     case 'e':
       return { error: value };
     default:

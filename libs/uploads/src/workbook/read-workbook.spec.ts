@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { publishersFile } from '@safeguard/testing';
 import fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
@@ -109,6 +111,42 @@ test('days are counted from 1904 where the workbook says so', async () => {
   expect(await read(book(rows, { 'xl/styles.xml': styles, 'xl/workbook.xml': contents }))).toEqual({ S: [[day, 1, day]] });
 });
 
+test('a date that is none is wrong in its cell alone, and styles are counted as every program sees them', async () => {
+  const either = '<mc:AlternateContent><mc:Choice><xf/></mc:Choice><mc:Fallback><xf/></mc:Fallback></mc:AlternateContent>';
+  const styles = `<s><numFmts><numFmt numFmtId="50" formatCode="0.0"/></numFmts><cellXfs>${either}<xf numFmtId="14"/><xf numFmtId="50"/></cellXfs></s>`;
+  const rows = '<row><c s="1"><v>355691234567</v></c><c t="d"><v>2001-02-30</v></c><c s="2"><v>17</v></c></row>';
+  expect(await read(book(rows, { 'xl/styles.xml': styles }))).toEqual({ S: [[{ error: '#VALUE!' }, { error: '#VALUE!' }, 17]] });
+});
+
+test('a short text holds on to no more of the sheet than itself', async () => {
+  const zip = book(`<row>${`${text('abcdefghijklmnop')}<!--ā${' '.repeat(64_000)}-->`.repeat(400)}</row>`);
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const held = (): number => (collect(), process.memoryUsage().heapUsed);
+  const before = held();
+  const sheets = await read(zip);
+  expect(held() - before).toBeLessThan(20e6);
+  expect(sheets['S']?.[0]).toHaveLength(400);
+});
+
+test('other work goes on between rows that reach to the last column', async () => {
+  const rows = Array.from({ length: 100 }, (_, index) => `<row><c r="XFD${String(index + 1)}"><v>1</v></c></row>`);
+  let [inARow, most] = [0, 0];
+  await read(book(rows.join('')), () => {
+    most = Math.max(most, (inARow += 1));
+    setImmediate(() => (inARow = 0));
+  });
+  expect(most).toBeLessThan(10);
+});
+
+test('a sheet that has taken five minutes is given up', async () => {
+  const hourLater = performance.now() + 3_600_000;
+  const reading = read(book(`<row>${text('x'.repeat(1_000))}</row>`.repeat(200)), () =>
+    Object.assign(performance, { now: () => hourLater }),
+  );
+  await expect(reading.finally(() => Reflect.deleteProperty(performance, 'now'))).rejects.toMatchObject({ rule: 'xlsx-size' });
+});
+
 test.each([
   ['dd/mm/yyyy;@', true],
   ['[$-FC19]d mmmm yyyy "г."', true],
@@ -130,6 +168,9 @@ test.each([
   ['a format that is not there', '<row><c s="4"><v>1</v></c></row>', {}, 'xlsx'],
   ['a type that is unknown', '<row><c t="q"><v>1</v></c></row>', {}, 'xlsx'],
   ['a text in a cell for numbers', '<row><c><is><t>yes</t></is></c></row>', {}, 'xlsx'],
+  ['a number in a cell for text', '<row><c t="inlineStr"><v>1</v></c></row>', {}, 'xlsx'],
+  ['a value without its tag', '<row><c>5</c></row>', {}, 'xlsx'],
+  ['two values in a cell', '<row><c><v>1</v><v>2</v></c></row>', {}, 'xlsx'],
   ['a row twice', '<row r="1"/><row r="1"/>', {}, 'xlsx'],
   ['a cell twice', '<row><c r="A1"/><c r="A1"/></row>', {}, 'xlsx'],
   ['a cell in another’s row', '<row r="1"><c r="A2"/></row>', {}, 'xlsx'],

@@ -10,6 +10,7 @@ import { parseWhole } from './xml-part.js';
 
 export interface Sheet {
   readonly name: string;
+  readonly isHidden: boolean;
   /** How many the workbook has. */
   readonly of: number;
   /** To be read before the next sheet is asked for. */
@@ -18,7 +19,7 @@ export interface Sheet {
 
 const MEGABYTE = 1024 * 1024;
 /** Unpacked, in bytes. Texts are held while the workbook is read; a sheet is not, and its limit bounds the time. */
-const MOST = { texts: 32 * MEGABYTE, sheet: 512 * MEGABYTE, other: 4 * MEGABYTE };
+const MOST = { texts: 32 * MEGABYTE, sheet: 256 * MEGABYTE, other: 4 * MEGABYTE };
 const MOST_SHEETS = 500;
 
 const readers = new Turns('Other workbooks are being read. Try again later.');
@@ -44,12 +45,17 @@ async function readLinks(zip: Buffer, part: ZipEntry): Promise<Map<string | unde
 }
 
 async function readContents(zip: Buffer, part: ZipEntry) {
-  const sheets: { name: string; id: string | undefined }[] = [];
+  const sheets: { name: string; id: string | undefined; isHidden: boolean }[] = [];
   let epoch: string | undefined;
   await parseWhole(zip, part, {
     open(name, attribute) {
       if (name === 'workbookPr') epoch ??= attribute('date1904');
-      if (name === 'sheet') sheets.push({ name: plainText(attribute('name') ?? ''), id: attribute('id') });
+      if (name === 'sheet')
+        sheets.push({
+          name: plainText(attribute('name') ?? ''),
+          id: attribute('id'),
+          isHidden: (attribute('state') ?? 'visible') !== 'visible',
+        });
     },
   });
   if (sheets.length > MOST_SHEETS) throw tooLarge('the workbook has too many sheets');
@@ -77,8 +83,8 @@ export async function* readWorkbook(zip: Buffer, entries: readonly ZipEntry[]): 
     const tables = sheets.filter(({ id }) => links.get(id)?.kind !== 'chartsheet');
     const paths = tables.map(({ id }) => links.get(id)?.path ?? '');
     if (new Set(paths).size < paths.length) throw unreadable('two of its sheets are the same');
-    for (const [index, { name }] of tables.entries())
-      yield { name, of: tables.length, rows: sheetRows(zip, partNamed(entries, paths[index] ?? '', MOST.sheet), shared) };
+    for (const [index, { name, isHidden }] of tables.entries())
+      yield { name, isHidden, of: tables.length, rows: sheetRows(zip, partNamed(entries, paths[index] ?? '', MOST.sheet), shared) };
   } finally {
     endTurn();
   }

@@ -19,7 +19,7 @@ export async function readTexts(zip: Buffer, part: ZipEntry): Promise<string[]> 
       isInText = name === 't' && !isPhonetic;
     },
     text(text) {
-      if (isInText && runs.push(text) > MOST_TEXTS) throw tooLarge('a text of the workbook has too many parts');
+      if (isInText && runs.push(text()) > MOST_TEXTS) throw tooLarge('a text of the workbook has too many parts');
     },
     close(name) {
       isInText = false;
@@ -37,11 +37,13 @@ export async function readDateStyles(zip: Buffer, part: ZipEntry): Promise<boole
   const defined = new Map<number, boolean>();
   const formats: number[] = [];
   let list: string | undefined;
+  let isChoice = false;
   await parseWhole(zip, part, {
     open(name, attribute) {
       // Conditional formatting and named styles have tags of the same names.
       if (name === 'numFmts' || name === 'cellXfs') list = name;
-      else if (name === 'xf' && list === 'cellXfs') formats.push(Number(attribute('numFmtId') ?? 0));
+      else if (name === 'Choice') isChoice = true; // a program's own form of the style that follows
+      else if (name === 'xf' && list === 'cellXfs' && !isChoice) formats.push(Number(attribute('numFmtId') ?? 0));
       else if (name === 'numFmt' && list === 'numFmts') {
         const [id, code = ''] = [Number(attribute('numFmtId')), attribute('formatCode')];
         if (code.length >= LONGEST_FORMAT) throw unreadable('it holds a number format without end');
@@ -50,6 +52,7 @@ export async function readDateStyles(zip: Buffer, part: ZipEntry): Promise<boole
     },
     close(name) {
       if (name === list) list = undefined;
+      if (name === 'Choice') isChoice = false;
     },
   });
   return formats.map((id) => defined.get(id) ?? isDateFormat(id));

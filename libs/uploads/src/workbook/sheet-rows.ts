@@ -11,7 +11,9 @@ const MOST_ROWS = 1_048_576;
 const MOST_COLUMNS = 16_384;
 /** In characters that a row holds itself, beside those that it refers to. */
 const LONGEST_ROW = 1024 * 1024;
-const EMPTY_ROWS_AT_A_TIME = 5_000;
+/** Before the service may do something else; a few bytes can make a row of thousands, or a million empty rows. */
+const CELLS_AT_A_TIME = 50_000;
+const EMPTY_ROW_CELLS = 10;
 
 /** Filled cells alone, by their column from 1: a piece of the sheet may hold thousands of rows with a cell in the last column. */
 interface FilledRow {
@@ -19,6 +21,7 @@ interface FilledRow {
   readonly cells: (readonly [column: number, value: SheetCell])[];
 }
 
+const misplaced = (): Error => unreadable('a cell holds something where its type has no value');
 const outOfOrder = (): Error => unreadable('its rows or cells are out of order');
 
 function columnOf(letters: string): number {
@@ -36,7 +39,8 @@ class RowCollector implements XmlListener {
   private column = 0;
   private characters = 0;
   private isInValue = false;
-  private isPhonetic = false;
+  /** The tag of a cell whose content is not its value. */
+  private aside: string | undefined;
   private isInData = false;
 
   constructor(private readonly shared: Shared) {}
@@ -46,25 +50,21 @@ class RowCollector implements XmlListener {
     else if (!this.isInData) return;
     else if (name === 'row') this.beginRow(attribute('r'));
     else if (name === 'c') this.beginCell(attribute);
-    else if (this.cell === undefined) return;
-    else if (name === 'f') this.cell.hasFormula = true;
-    else if (name === 'rPh') this.isPhonetic = true;
-    else if (name === (this.cell.type === 'inlineStr' ? 't' : 'v')) {
-      this.isInValue = !this.isPhonetic;
-      this.cell.value ??= '';
-    } else if (name === 't') throw unreadable('a cell holds text and says that it does not');
+    else if (this.cell !== undefined) this.openInCell(name, this.cell);
   }
 
-  text(text: string): void {
-    if (!this.isInValue || this.cell === undefined) return;
+  text(read: () => string): void {
+    if (this.cell === undefined || this.aside !== undefined) return;
+    const text = read();
     if ((this.characters += text.length) > LONGEST_ROW) throw tooLarge('a row of the workbook holds too much text');
-    this.cell.value = (this.cell.value ?? '') + text;
+    if (this.isInValue) this.cell.value = (this.cell.value ?? '') + text;
+    else if (text.trim() !== '') throw misplaced();
   }
 
   close(name: string): void {
     this.isInValue = false;
     if (name === 'sheetData') this.isInData = false;
-    else if (name === 'rPh') this.isPhonetic = false;
+    else if (name === this.aside) this.aside = undefined;
     else if (name === 'c' && this.cell !== undefined) {
       const value = cellValue(this.cell, this.shared);
       if (value !== null) this.row?.cells.push([this.column, value]);
@@ -73,6 +73,16 @@ class RowCollector implements XmlListener {
       if (this.row.cells.length > 0) this.finished.push(this.row);
       this.row = undefined;
     }
+  }
+
+  private openInCell(name: string, cell: WrittenCell): void {
+    if (this.aside !== undefined) return;
+    if (name === 'f') cell.hasFormula = true;
+    if (['f', 'rPh', 'extLst'].includes(name)) this.aside = name;
+    if (name !== (cell.type === 'inlineStr' ? 't' : 'v')) return;
+    if (name === 'v' && cell.value !== undefined) throw misplaced();
+    this.isInValue = true;
+    cell.value ??= '';
   }
 
   private beginRow(stated: string | undefined): void {
@@ -97,19 +107,24 @@ class RowCollector implements XmlListener {
   }
 }
 
+function withGaps({ cells }: FilledRow): SheetCell[] {
+  const row = new Array<SheetCell>(cells.at(-1)?.[0] ?? 0).fill(null);
+  for (const [column, value] of cells) row[column - 1] = value;
+  return row;
+}
+
 /** From the first row to the last that holds something, each as far as its last filled cell; read as they are asked for. */
 export async function* sheetRows(zip: Buffer, part: ZipEntry, shared: Shared): AsyncGenerator<SheetCell[]> {
   const collector = new RowCollector(shared);
   let given = 0;
+  let sincePause = 0;
   for await (const _ of parseInPieces(zip, part, collector)) {
-    for (const { number, cells } of collector.finished.splice(0)) {
-      while ((given += 1) < number) {
-        if (given % EMPTY_ROWS_AT_A_TIME === 0) await setImmediate();
-        yield [];
+    for (const filled of collector.finished.splice(0)) {
+      while (given < filled.number) {
+        const row = (given += 1) < filled.number ? [] : withGaps(filled);
+        if ((sincePause += EMPTY_ROW_CELLS + row.length) > CELLS_AT_A_TIME) sincePause = await setImmediate(0);
+        yield row;
       }
-      const row = new Array<SheetCell>(cells.at(-1)?.[0] ?? 0).fill(null);
-      for (const [column, value] of cells) row[column - 1] = value;
-      yield row;
     }
   }
 }

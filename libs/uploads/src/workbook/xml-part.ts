@@ -11,16 +11,22 @@ export type Attributes = (name: string) => string | undefined;
 export interface XmlListener {
   open(name: string, attribute: Attributes): void;
   close?(name: string): void;
-  text?(text: string): void;
+  /** Decoded only where it is asked for. */
+  text?(text: () => string): void;
 }
 
 /** In characters. The parser begins an unfinished tag, text or comment anew with every piece. */
 const LONGEST_TOKEN = 512 * 1024;
 const DEEPEST = 64;
+/** With the time that its reader takes: other workbooks wait meanwhile. */
+const LONGEST_MS = 5 * 60_000;
 const NAMED: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 const malformed = (): Error => unreadable('it holds broken XML');
 const local = (name: string): string => name.slice(name.indexOf(':') + 1);
+
+/** V8 keeps a longer part of a text as a view of it: a cell of a few letters would hold on to its whole piece of the sheet. */
+const copied = (text: string): string => (text.length < 13 ? text : Buffer.from(text, 'utf16le').toString('utf16le'));
 
 /** Not by the parser, which turns letters beyond U+FFFF into others. */
 function withoutEntities(text: string): string {
@@ -60,8 +66,8 @@ function parserFor(listener: XmlListener, onTag: () => void): Parser {
     .on('error', refuse)
     .on('warn', refuse) // an attribute that it passes over might have said where a cell stands
     .on('attention', refuse) // a document type, with its entities
-    .on('text', (text) => listener.text?.(withoutEntities(text)))
-    .on('cdata', (text) => listener.text?.(text))
+    .on('text', (text) => listener.text?.(() => copied(withoutEntities(text))))
+    .on('cdata', (text) => listener.text?.(() => copied(text)))
     .on('openTag', (name, attributes) => {
       if ((depth += 1) > DEEPEST) refuse();
       onTag();
@@ -77,8 +83,10 @@ function parserFor(listener: XmlListener, onTag: () => void): Parser {
 export async function* parseInPieces(zip: Buffer, part: ZipEntry, listener: XmlListener): AsyncGenerator<void> {
   let sinceTag = 0;
   const parser = parserFor(listener, () => (sinceTag = 0));
+  const endsAt = performance.now() + LONGEST_MS;
   let rest = '';
   for await (const piece of textOf(zip, part)) {
+    if (performance.now() > endsAt) throw tooLarge('the workbook takes too long to read');
     if ((sinceTag += piece.length) > LONGEST_TOKEN) throw tooLarge('the workbook holds a tag or text without end');
     // Whole tags alone: the parser takes a `>` in an attribute whose end it has not seen for the end of the tag.
     const text = rest + piece;
