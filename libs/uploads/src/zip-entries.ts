@@ -76,18 +76,10 @@ export function unpackEntry(zip: Buffer, { at, compressed, size, isDeflated }: Z
 
 const PIECE = 64 * 1024;
 
-function* slicesOf(bytes: Buffer): Generator<Buffer> {
-  for (let at = 0; at < bytes.length; at += PIECE) yield bytes.subarray(at, at + PIECE);
-}
-
-/** The same in pieces of 64 kB at most, each unpacked when it is asked for. */
-export async function* unpackInPieces(zip: Buffer, { at, compressed, size, isDeflated }: ZipEntry): AsyncGenerator<Buffer> {
+/** In pieces of 64 kB at most, each unpacked when it is asked for; however much there is. */
+export async function* unpackInPieces(zip: Buffer, { at, compressed, isDeflated }: ZipEntry): AsyncGenerator<Buffer> {
   const packed = zip.subarray(at, at + compressed);
-  const pieces = isDeflated ? (createInflateRaw({ chunkSize: PIECE }).end(packed) as AsyncIterable<Buffer>) : slicesOf(packed);
-  let left = size;
-  for await (const piece of pieces) {
-    if ((left -= piece.length) < 0) break;
-    yield* slicesOf(piece);
-  }
-  if (left !== 0) throw new Error('not of the size that is stated');
+  // A stream hands over all that it has ready as one.
+  for await (const ready of isDeflated ? (createInflateRaw({ chunkSize: PIECE }).end(packed) as AsyncIterable<Buffer>) : [packed])
+    for (let from = 0; from < ready.length; from += PIECE) yield ready.subarray(from, from + PIECE);
 }

@@ -49,8 +49,13 @@ function attributesOf(given: () => Record<string, string>): Attributes {
 
 async function* textOf(zip: Buffer, part: ZipEntry): AsyncGenerator<string> {
   const decoder = new TextDecoder('utf-8', { fatal: true });
+  let left = part.size;
   try {
-    for await (const piece of unpackInPieces(zip, part)) yield decoder.decode(piece, { stream: true });
+    for await (const piece of unpackInPieces(zip, part)) {
+      if ((left -= piece.length) < 0) break;
+      yield decoder.decode(piece, { stream: true });
+    }
+    if (left !== 0) throw new Error('not of the size that is stated');
     yield decoder.decode();
   } catch {
     throw unreadable('a part of it is damaged');

@@ -1,6 +1,5 @@
-import { createGunzip, createInflateRaw } from 'node:zlib';
-import { Readable } from 'node:stream';
-import { unpackedSize, zipEntries } from '@safeguard/uploads';
+import { createGunzip } from 'node:zlib';
+import { unpackedSize, unpackInPieces, zipEntries } from '@safeguard/uploads';
 import type { ZipEntry } from '@safeguard/uploads';
 import { refused, RefusedImport } from '../import-format.js';
 import { readJson, readXml } from './document.loader.js';
@@ -71,15 +70,8 @@ async function peek(bytes: AsyncIterable<Uint8Array>): Promise<{ head: Buffer; w
   };
 }
 
-function* slicesOf(bytes: Buffer): Generator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += 65_536) yield bytes.subarray(at, at + 65_536);
-}
-
-function unpacked(archive: Buffer, { at, compressed, size, isDeflated }: ZipEntry): AsyncIterable<Uint8Array> {
-  const packed = slicesOf(archive.subarray(at, at + compressed));
-  const plain = isDeflated ? through<Uint8Array, Uint8Array>(packed, createInflateRaw()) : Readable.from(packed);
-  return atMost(plain, size, 'a file of the archive is larger than its directory says');
-}
+const unpacked = (archive: Buffer, entry: ZipEntry): AsyncIterable<Uint8Array> =>
+  atMost(unpackInPieces(archive, entry), entry.size, 'a file of the archive is larger than its directory says');
 
 async function openArchive(archive: Buffer): Promise<OpenedFile> {
   const entries = [...zipEntries(archive, (detail) => refused('file', 'archive', detail), MOST_ENTRIES)];
