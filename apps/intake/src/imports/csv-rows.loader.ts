@@ -8,7 +8,7 @@ import { RefusedFile } from './refused-file.js';
 
 export const MAX_RECORD = 256 * 1024;
 /** As wide as a spreadsheet gets. */
-export const MAX_CELLS = 16_384;
+const MAX_CELLS = 16_384;
 /** As long as a spreadsheet gets, which some programs write out to its last empty row. */
 const MAX_LINES = 1_048_576;
 /** Beyond one for each other row, as doubled line ends make: the parser is slow for a row that is not as wide as the first. */

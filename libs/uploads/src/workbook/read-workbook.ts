@@ -18,7 +18,7 @@ export interface Sheet {
 }
 
 const MEGABYTE = 1024 * 1024;
-/** Unpacked, in bytes. Texts are held while the workbook is read; a sheet is not, and its limit bounds the time. */
+/** Unpacked, in bytes. Texts are held while the workbook is read; a sheet is not. */
 const MOST = { texts: 32 * MEGABYTE, sheet: 256 * MEGABYTE, other: 4 * MEGABYTE };
 const MOST_SHEETS = 500;
 
