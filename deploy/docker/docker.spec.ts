@@ -8,7 +8,7 @@ import { getMetadataStorage } from 'class-validator';
 import { validate } from 'dockerfile-utils';
 import { parse } from 'yaml';
 import { startMailSink } from '../local/mail-sink.mjs';
-import { DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/mesh.mjs';
+import { DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/runtime/services.mjs';
 import { prepareKeys } from './keys.mjs';
 
 // No container engine runs where these tests run: they read the files, they do not build or start anything.

@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { auditKeyFile, auditKeyFiles, LOGS, makeAuditKey, makeAuditKeys } from '../local/audit-keys.mjs';
-import { makeKey, replaceFile } from '../local/whole-file.mjs';
+import { auditKeyFile, auditKeyFiles, LOGS, makeAuditKey, makeAuditKeys } from '../local/runtime/audit-keys.mjs';
+import { makeKey, replaceFile } from '../local/runtime/atomic-file.mjs';
 
 /** By which the issuer knows the gateway. */
 const CLIENT_SECRET = 'gateway-client.secret';

@@ -3,12 +3,12 @@
  * (deploy/local/demo-cases.json): one that becomes ready and is approved, one that cannot be and is refused honestly.
  * Run twice it goes on from what is there: each case has a file number of its own, and every write an idempotency key.
  */
-import './check-node.mjs';
+import './build/check-node.mjs';
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { pause } from './processes.mjs';
-import { paint, say } from './progress.mjs';
-import { demoToken, runningMesh } from './running-mesh.mjs';
+import { pause } from './runtime/processes.mjs';
+import { paint, say } from './runtime/progress.mjs';
+import { demoToken, runningMesh } from './runtime/running-system.mjs';
 
 const { baseline, cases } = JSON.parse(readFileSync(new URL('./demo-cases.json', import.meta.url), 'utf8'));
 const DAY_MS = 86_400_000;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { chromium as browsers } from 'playwright-core';
-import { chromium } from './chromium.mjs';
+import { chromium } from './servers/chromium.mjs';
 
 const FOLDER = fileURLToPath(new URL('../../apps/console/public/', import.meta.url));
 const SIZES = [180, 192, 512];

@@ -3,13 +3,13 @@ import { createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { buildConsole } from './console.mjs';
-import { isHeld } from './lock.mjs';
-import { installLockedPackages } from './locked-packages.mjs';
-import { runToEnd } from './processes.mjs';
+import { buildConsole } from './build/console-bundle.mjs';
+import { isHeld } from './runtime/lock.mjs';
+import { installLockedPackages } from './build/locked-packages.mjs';
+import { runToEnd } from './runtime/processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
-const BUNDLE = fileURLToPath(new URL('./bundle.mjs', import.meta.url));
+const BUNDLE = fileURLToPath(new URL('./build/bundle.mjs', import.meta.url));
 const SOURCES = ['apps', 'libs'];
 /** What tests alone need is not built, but stays part of the tree the tests run on. */
 const NOT_BUILT = /\.(spec|e2e-spec|d)\.m?ts$|\/tsconfig\.[a-z]+\.json$|^libs\/testing\//;

@@ -12,7 +12,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import 'reflect-metadata';
 import pg from 'pg';
-import { DATABASE_ROLES, DATABASES } from './mesh.mjs';
+import { DATABASE_ROLES, DATABASES } from './runtime/services.mjs';
 
 const DIST = new URL('../../dist/', import.meta.url).href;
 const KEY_STORE = DATABASES.find(({ service }) => service === 'intake-keys');

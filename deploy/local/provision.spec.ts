@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { LocalWrapper } from '../../apps/intake/src/key-store/local-wrapper.js';
 import { build, buildIsCurrent } from './install.mjs';
-import { DATABASE_ROLES, DATABASES } from './mesh.mjs';
-import { startPostgres } from './postgres.mjs';
-import type { PostgresServer } from './postgres.mjs';
-import { runToEnd } from './processes.mjs';
+import { DATABASE_ROLES, DATABASES } from './runtime/services.mjs';
+import { startPostgres } from './servers/postgres.mjs';
+import type { PostgresServer } from './servers/postgres.mjs';
+import { runToEnd } from './runtime/processes.mjs';
 
 // A server of its own: roles are of the whole cluster, and the one of the test run has others' passwords on them.
 describe('provisioning a database server', () => {

@@ -2,7 +2,7 @@
  * `npm start`: the whole mesh on one machine, from a bare clone. Everything it starts is its child and ends with it.
  * Plain Node at the top: nothing is installed yet when this file is loaded.
  */
-import './check-node.mjs';
+import './build/check-node.mjs';
 import { createInterface } from 'node:readline/promises';
 import { join } from 'node:path';
 import {
@@ -18,18 +18,18 @@ import {
   refuseMovedFolder,
   rememberSettings,
   secretsOf,
-} from './data-folder.mjs';
+} from './runtime/data-folder.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
-import { AlreadyRunning, takeLock } from './lock.mjs';
-import { PORTS, SERVICES } from './mesh.mjs';
-import { claimPort } from './ports.mjs';
-import { abandonPrograms, killServers, pause, ProgramFailed, runToEnd } from './processes.mjs';
-import { paint, say, step } from './progress.mjs';
-import { endLeftoverBroker } from './rabbitmq.mjs';
-import { dataFolder, endLeftoverPostgres } from './postgres.mjs';
-import { NothingToRunOn, ownBroker, ownDatabase } from './servers.mjs';
-import { endLeftoverService } from './service-process.mjs';
-import { Undo } from './undo.mjs';
+import { AlreadyRunning, takeLock } from './runtime/lock.mjs';
+import { PORTS, SERVICES } from './runtime/services.mjs';
+import { claimPort } from './runtime/ports.mjs';
+import { abandonPrograms, killServers, pause, ProgramFailed, runToEnd } from './runtime/processes.mjs';
+import { paint, say, step } from './runtime/progress.mjs';
+import { endLeftoverBroker } from './servers/rabbitmq.mjs';
+import { dataFolder, endLeftoverPostgres } from './servers/postgres.mjs';
+import { NothingToRunOn, ownBroker, ownDatabase } from './servers/servers.mjs';
+import { endLeftoverService } from './runtime/service-process.mjs';
+import { Undo } from './runtime/shutdown.mjs';
 
 const HELP = `npm start [-- options]
   --reset   delete all data first (asks)      --yes  do not ask      --help  this text
@@ -58,7 +58,7 @@ async function reset(layout, options, goOn) {
   await endLeftoverBroker(layout.rabbitmq);
   goOn();
   if (options.databaseUrl) await (await import('./provision.mjs')).dropDatabases(options.databaseUrl);
-  if (options.amqpUrl) await (await import('./clear-queues.mjs')).clearQueues(options.amqpUrl);
+  if (options.amqpUrl) await (await import('./servers/clear-queues.mjs')).clearQueues(options.amqpUrl);
   clearDataFolder(layout);
   makeDataFolder(layout);
   say('  All data is deleted.');
@@ -139,7 +139,7 @@ async function run(undo, flags, goOn) {
   refuseMovedFolder(layout, process.env);
   const secrets = secretsOf(layout);
   await prepare(goOn);
-  const { startMesh } = await import('./start-mesh.mjs');
+  const { startMesh } = await import('./runtime/start-services.mjs');
   const ports = await claimPorts();
   const servers = await startServers(layout, secrets, undo, goOn);
   goOn();

@@ -2,17 +2,17 @@
  * `npm test`: everything a change must hold, from a bare clone. `npm test -- <jest arguments>` runs only those tests;
  * TEST_FULL=1 (`npm run test:full`) asks for the stated counts instead of the reduced ones; TEST_SEED draws other random cases.
  */
-import './check-node.mjs';
+import './build/check-node.mjs';
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { chromium } from './chromium.mjs';
+import { chromium } from './servers/chromium.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
-import { postgresPrograms } from './postgres-programs.mjs';
-import { abandonPrograms, ended, ProgramFailed, runToEnd } from './processes.mjs';
-import { paint, say, step } from './progress.mjs';
-import { brokerPrograms } from './rabbitmq-packages.mjs';
+import { postgresPrograms } from './servers/postgres-programs.mjs';
+import { abandonPrograms, ended, ProgramFailed, runToEnd } from './runtime/processes.mjs';
+import { paint, say, step } from './runtime/progress.mjs';
+import { brokerPrograms } from './servers/rabbitmq-packages.mjs';
 import { mayRunAgain } from './second-chance.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);

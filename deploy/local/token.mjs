@@ -2,7 +2,7 @@
  * `npm run -s token -- olga.officer`: a bearer token of a demo user, for curl. `npm run -s token -- ngo-lighthouse-system support`:
  * of the demonstration's machine that signs in with a key (private_key_jwt), with the scopes named.
  */
-import { demoToken, machineToken, runningMesh } from './running-mesh.mjs';
+import { demoToken, machineToken, runningMesh } from './runtime/running-system.mjs';
 
 const [name = 'olga.officer', ...scopes] = process.argv.slice(2);
 try {

@@ -19,7 +19,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import 'reflect-metadata';
 import { DataSource } from 'typeorm';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { compareCases } from './audited-cases.mjs';
 import { cpuSeconds } from './cpu.mjs';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { mkdirSync } from 'node:fs';
 import pg from 'pg';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
-import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { createVhost, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { completeFile } from './complete-file.mjs';
 import { cpuSeconds } from './cpu.mjs';
 import { call, drive } from './load.mjs';

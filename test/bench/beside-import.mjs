@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { chromium as browsers } from 'playwright-core';
-import { chromium } from '../../deploy/local/chromium.mjs';
-import { demoToken } from '../../deploy/local/running-mesh.mjs';
+import { chromium } from '../../deploy/local/servers/chromium.mjs';
+import { demoToken } from '../../deploy/local/runtime/running-system.mjs';
 import { signedIn } from './console-timings.mjs';
 import { call } from './load.mjs';
 

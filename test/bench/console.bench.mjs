@@ -11,10 +11,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium as browsers } from 'playwright-core';
-import { chromium } from '../../deploy/local/chromium.mjs';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { chromium } from '../../deploy/local/servers/chromium.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
-import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { createVhost, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { completeFile } from './complete-file.mjs';
 import { liveChanges } from './console-live.mjs';
 import { firstPage, firstPaint, interactions, scrolling, signedIn } from './console-timings.mjs';

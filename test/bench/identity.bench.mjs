@@ -11,8 +11,8 @@ import { join } from 'node:path';
 import 'reflect-metadata';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { DATABASE_ROLES } from '../../deploy/local/mesh.mjs';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { DATABASE_ROLES } from '../../deploy/local/runtime/services.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
 
 const persons = Number(process.env.IDENTITY_PERSONS ?? 1_000_000);

@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import 'reflect-metadata';
 import pg from 'pg';
-import { DATABASE_ROLES } from '../../deploy/local/mesh.mjs';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { DATABASE_ROLES } from '../../deploy/local/runtime/services.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
 import { randomOf } from './generated-returns.mjs';
 

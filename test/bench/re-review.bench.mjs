@@ -19,10 +19,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from 'amqplib';
 import pg from 'pg';
-import { NODE_MEMORY_ENV } from '../../deploy/local/mesh.mjs';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { NODE_MEMORY_ENV } from '../../deploy/local/runtime/services.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
-import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { createVhost, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { cpuSeconds } from './cpu.mjs';
 import { DESTINATIONS, generatedReturn, randomOf } from './generated-returns.mjs';
 import { call } from './load.mjs';
@@ -208,7 +208,7 @@ let service;
 try {
   await createVhost('safeguard', broker.control);
   const amqpUrl = `${broker.url}/safeguard`;
-  const { DATABASE_ROLES, DATABASES } = await import('../../deploy/local/mesh.mjs');
+  const { DATABASE_ROLES, DATABASES } = await import('../../deploy/local/runtime/services.mjs');
   const passwords = Object.fromEntries(DATABASE_ROLES.map((role) => [role, newPassword()]));
   const personKeyFile = lasting('person.key', () => randomBytes(32).toString('base64'));
   await provision({ DATABASE_URL: database.url, DATABASE_PASSWORDS: JSON.stringify(passwords), INTAKE_PERSON_KEY_FILE: personKeyFile, AMQP_URL: amqpUrl }); // prettier-ignore

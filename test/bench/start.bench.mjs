@@ -7,8 +7,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { SERVICES } from '../../deploy/local/mesh.mjs';
-import { dataFolder } from '../../deploy/local/postgres.mjs';
+import { SERVICES } from '../../deploy/local/runtime/services.mjs';
+import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { startSystem } from './system.mjs';
 import { residentMb } from './memory.mjs';
 

@@ -3,7 +3,7 @@ import { until } from '@safeguard/testing';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Browser, Page } from 'playwright-core';
-import { chromium as found } from '../../deploy/local/chromium.mjs';
+import { chromium as found } from '../../deploy/local/servers/chromium.mjs';
 import { Mesh } from '../e2e/mesh.js';
 import { ofThisRun } from '../security/part.js';
 

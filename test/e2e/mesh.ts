@@ -28,7 +28,7 @@ import { notificationOptions } from '../../apps/notification/src/notification.se
 import { MIGRATIONS as PARTNER } from '../../apps/reintegration-partner/src/migrations/index.js';
 import { ReintegrationPartnerConfig } from '../../apps/reintegration-partner/src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../../apps/reintegration-partner/src/reintegration-partner.service-options.js';
-import { claimPort } from '../../deploy/local/ports.mjs';
+import { claimPort } from '../../deploy/local/runtime/ports.mjs';
 
 /** Real time moved by a whole number of milliseconds: a year passes in a test while everything still ticks. */
 class MovedClock extends Clock {

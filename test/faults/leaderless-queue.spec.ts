@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '@safeguard/testing';
-import { evaluate } from '../../deploy/local/rabbitmq.mjs';
-import { ownBroker } from '../../deploy/local/servers.mjs';
+import { evaluate } from '../../deploy/local/servers/rabbitmq.mjs';
+import { ownBroker } from '../../deploy/local/servers/servers.mjs';
 
 const DECLARE = `rabbit_amqqueue:declare(rabbit_misc:r(<<"safeguard">>, queue, <<"young">>), true, false,
   [{<<"x-queue-type">>, longstr, <<"quorum">>}], none, <<"test">>), mnesia:sync_log().`;

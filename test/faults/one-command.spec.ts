@@ -4,9 +4,9 @@ import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Browser, until } from '@safeguard/testing';
-import { dataFolder, newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
-import { commandLine, ended, isAlive, pause } from '../../deploy/local/processes.mjs';
-import { createVhost, evaluate, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
+import { commandLine, ended, isAlive, pause } from '../../deploy/local/runtime/processes.mjs';
+import { createVhost, evaluate, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { describeDeaths } from './dies-in-the-middle.js';
 import { listenersOf } from './listeners.js';
 import { RunningSystem } from './running-system.js';

@@ -3,8 +3,8 @@ import { mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '@safeguard/testing';
-import { dataFolder } from '../../deploy/local/postgres.mjs';
-import { ended, isAlive, stopChild } from '../../deploy/local/processes.mjs';
+import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
+import { ended, isAlive, stopChild } from '../../deploy/local/runtime/processes.mjs';
 
 /** What can be killed. */
 export type Part = 'gateway' | 'intake' | 'country-risk' | 'reintegration-partner' | 'notification' | 'issuer' | 'postgres' | 'rabbitmq';
@@ -29,11 +29,15 @@ export class RunningSystem {
     const terminal = join(folder, 'terminal.log');
     const output = openSync(terminal, 'a');
     // Tied to the test: where that is killed, nobody else would stop it.
-    const supervisor = spawn(process.execPath, ['--import', './deploy/local/follow-parent.mjs', 'deploy/local/start.mjs', ...args], {
-      env: { ...withoutTests(process.env), SAFEGUARD_DATA: folder, NO_COLOR: '1', LOG_LEVEL: 'warn', ...env },
-      stdio: ['ignore', output, output, 'ipc'],
-      detached: true, // a process group of its own, as a shell gives it
-    });
+    const supervisor = spawn(
+      process.execPath,
+      ['--import', './deploy/local/runtime/exit-with-parent.mjs', 'deploy/local/start.mjs', ...args],
+      {
+        env: { ...withoutTests(process.env), SAFEGUARD_DATA: folder, NO_COLOR: '1', LOG_LEVEL: 'warn', ...env },
+        stdio: ['ignore', output, output, 'ipc'],
+        detached: true, // a process group of its own, as a shell gives it
+      },
+    );
     try {
       const { address, issuer } = await until(() => {
         if (supervisor.exitCode !== null) throw new Error(`npm start ended:\n${readFileSync(terminal, 'utf8').slice(-3_000)}`);

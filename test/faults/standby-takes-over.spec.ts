@@ -10,10 +10,10 @@ import { PersistenceModule } from '@safeguard/persistence';
 import { until } from '@safeguard/testing';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
-import type { PostgresServer } from '../../deploy/local/postgres.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
+import type { PostgresServer } from '../../deploy/local/servers/postgres.mjs';
 
-const HOOKS = new URL('../../deploy/local/typescript.hooks.mjs', import.meta.url).href;
+const HOOKS = new URL('../runner/typescript.hooks.mjs', import.meta.url).href;
 const WITH_TYPESCRIPT = `data:text/javascript,${encodeURIComponent(`import { register } from 'node:module'; register("${HOOKS}");`)}`;
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-standby-'));
 const options = { dataDir: join(folder, 'postgres'), password: newPassword(), settings: { fsync: 'off' } };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { baselineEvidence, baselineFacts, Browser, dumpOf, SIGNED, until } from '@safeguard/testing';
 import pg from 'pg';
-import { dataFolder } from '../../deploy/local/postgres.mjs';
+import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { RunningSystem } from '../faults/running-system.js';
 import type { Part } from '../faults/running-system.js';
 import { outsidersAct } from './outsiders.js';

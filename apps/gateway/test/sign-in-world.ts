@@ -6,7 +6,7 @@ import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, Browser, testSignInIssuer } from '@safeguard/testing';
 import type { LocalIssuer } from '@safeguard/testing';
 import type { AddressInfo } from 'node:net';
-import { claimPort } from '../../../deploy/local/ports.mjs';
+import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
 import { GatewayConfig } from '../src/gateway.config.js';
 import { gatewayOptions } from '../src/gateway.service-options.js';
 import { sessionStore } from './session-store.js';

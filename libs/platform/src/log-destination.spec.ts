@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimPort } from '../../../deploy/local/ports.mjs';
+import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
 
 const SERVICE = `
   import { Logger, Module } from '@nestjs/common';

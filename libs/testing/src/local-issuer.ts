@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimPort } from '../../../deploy/local/ports.mjs';
+import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
 import { testAuditKeyFile } from './audit-key.js';
 import { testDatabase } from './database.js';
 import type { TestDatabase } from './database.js';

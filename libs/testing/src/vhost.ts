@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { createVhost, deleteVhost } from '../../../deploy/local/rabbitmq.mjs';
+import { createVhost, deleteVhost } from '../../../deploy/local/servers/rabbitmq.mjs';
 
 /** A virtual host of its own for one test file: queues of others are not in it. */
 export interface TestVhost {

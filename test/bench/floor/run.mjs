@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { newPassword, startPostgres } from '../../../deploy/local/postgres.mjs';
-import { createVhost, startBroker } from '../../../deploy/local/rabbitmq.mjs';
+import { newPassword, startPostgres } from '../../../deploy/local/servers/postgres.mjs';
+import { createVhost, startBroker } from '../../../deploy/local/servers/rabbitmq.mjs';
 import { cpuSeconds, perCase } from '../cpu.mjs';
 import { drive } from '../load.mjs';
 import { completeFile } from '../complete-file.mjs';

@@ -1,9 +1,9 @@
 /** Which database and broker `npm start` uses: yours where a URL is given, else its own, kept running and healed. */
-import { Keeper } from './keeper.mjs';
-import { PORTS } from './mesh.mjs';
+import { Keeper } from '../runtime/supervisor.mjs';
+import { PORTS } from '../runtime/services.mjs';
 import { startPostgres } from './postgres.mjs';
-import { pause } from './processes.mjs';
-import { say } from './progress.mjs';
+import { pause } from '../runtime/processes.mjs';
+import { say } from '../runtime/progress.mjs';
 import { createVhost, evaluate, healLeaderlessQueues, startBroker } from './rabbitmq.mjs';
 import { NotFetched } from './debian-packages.mjs';
 

@@ -22,7 +22,7 @@ const close = (server: Server): Promise<void> =>
 /** A starter as another one meets it: a process that wants these ports, says which it got, and keeps them. */
 function starter(wanted: readonly number[]) {
   const code = `
-    import { claimPort } from ${JSON.stringify(resolve('deploy/local/ports.mjs'))};
+    import { claimPort } from ${JSON.stringify(resolve('deploy/local/runtime/ports.mjs'))};
     const got = [];
     for (const port of ${JSON.stringify(wanted)}) got.push(await claimPort(port));
     process.stdout.write(JSON.stringify(got));

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { Keeper, restartDelay } from './keeper.mjs';
+import { Keeper, restartDelay } from './supervisor.mjs';
 import { ended, isAlive, stopChild } from './processes.mjs';
-import { Undo } from './undo.mjs';
+import { Undo } from './shutdown.mjs';
 
 const children: ChildProcess[] = [];
 

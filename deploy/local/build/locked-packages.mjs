@@ -4,7 +4,7 @@
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runToEnd } from './processes.mjs';
+import { runToEnd } from '../runtime/processes.mjs';
 
 const CLEAN_INSTALL = ['ci', '--no-audit', '--no-fund', '--include=dev'];
 

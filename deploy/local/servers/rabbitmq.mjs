@@ -6,10 +6,10 @@ import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { claimPort, claimThisPort, releasePort } from './ports.mjs';
-import { ended, endProcess, isAlive, isOurs, pause, spawnServer, stopChild } from './processes.mjs';
+import { claimPort, claimThisPort, releasePort } from '../runtime/ports.mjs';
+import { ended, endProcess, isAlive, isOurs, pause, spawnServer, stopChild } from '../runtime/processes.mjs';
 import { brokerPrograms } from './rabbitmq-packages.mjs';
-import { makeKey } from './whole-file.mjs';
+import { makeKey } from '../runtime/atomic-file.mjs';
 
 const run = promisify(execFile);
 const NODE = 'rabbit@localhost';

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress } from 'node:zlib';
-import { runToEnd } from './processes.mjs';
+import { runToEnd } from '../runtime/processes.mjs';
 
 const compress = promisify(brotliCompress);
 const WORTH_IT = /\.(js|css|svg)$/;

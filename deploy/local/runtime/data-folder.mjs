@@ -3,10 +3,10 @@ import { randomBytes } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { auditKeyFile, auditKeyFiles, makeAuditKey, makeAuditKeys } from './audit-keys.mjs';
-import { REPOSITORY } from './install.mjs';
-import { DATABASE_ROLES } from './mesh.mjs';
-import { dataFolder, newPassword } from './postgres.mjs';
-import { makeKey, replaceFile } from './whole-file.mjs';
+import { REPOSITORY } from '../install.mjs';
+import { DATABASE_ROLES } from './services.mjs';
+import { dataFolder, newPassword } from '../servers/postgres.mjs';
+import { makeKey, replaceFile } from './atomic-file.mjs';
 
 const isRoot = () => process.getuid?.() === 0;
 

@@ -1,4 +1,4 @@
-import type { Keeper } from './keeper.mjs';
+import type { Keeper } from '../runtime/supervisor.mjs';
 import type { Broker, BrokerControl } from './rabbitmq.mjs';
 
 export function ownBroker(

@@ -18,9 +18,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { claimPort, claimThisPort } from './ports.mjs';
+import { claimPort, claimThisPort } from '../runtime/ports.mjs';
 import { postgresPrograms } from './postgres-programs.mjs';
-import { ended, endProcess, isOurs, pause, runToEnd, spawnServer, stopChild } from './processes.mjs';
+import { ended, endProcess, isOurs, pause, runToEnd, spawnServer, stopChild } from '../runtime/processes.mjs';
 
 /** People's data: every commit is on disk before it is answered. */
 const DURABLE = { fsync: 'on', synchronous_commit: 'on', full_page_writes: 'on', shared_buffers: '64MB', max_connections: '200' };

@@ -81,7 +81,7 @@ test('a service whose supervisor is killed stops in order, though it still has s
     import { spawn } from 'node:child_process';
     import { LogFile } from ${JSON.stringify(new URL('./log-file.mjs', import.meta.url))};
     const { fd } = new LogFile(${JSON.stringify(join(folder, 'service.log'))}, () => undefined);
-    const child = spawn(process.execPath, ['--import', ${JSON.stringify(new URL('./follow-parent.mjs', import.meta.url))}, '-e', ${JSON.stringify(service)}],
+    const child = spawn(process.execPath, ['--import', ${JSON.stringify(new URL('./exit-with-parent.mjs', import.meta.url))}, '-e', ${JSON.stringify(service)}],
       { stdio: ['ignore', fd, fd, 'ipc'], detached: true });
     child.once('message', () => console.log(child.pid));`;
   const parent = spawn(process.execPath, ['--input-type=module', '-e', supervisor], { stdio: ['ignore', 'pipe', 'inherit'] });

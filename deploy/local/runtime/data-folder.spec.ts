@@ -78,7 +78,7 @@ describe('a data folder that ran with issuers and servers of yours', () => {
 test('a first start without room leaves no empty key; one that is there is named, and not replaced', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-keys-')) });
   makeDataFolder(layout);
-  const code = "import('./deploy/local/data-folder.mjs').then(({ secretsOf, dataLayout }) => secretsOf(dataLayout()))";
+  const code = "import('./deploy/local/runtime/data-folder.mjs').then(({ secretsOf, dataLayout }) => secretsOf(dataLayout()))";
   const options = { env: { SAFEGUARD_DATA: layout.root }, encoding: 'utf8' } as const;
   const complaintWith = (blocks: number) =>
     spawnSync('/bin/sh', ['-c', `ulimit -f ${blocks}; exec "$0" -e "$1"`, process.execPath, code], options).stderr;

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { endLeftoverPostgres } from './postgres.mjs';
+import { endLeftoverPostgres } from '../servers/postgres.mjs';
 import { commandLine, stopChild } from './processes.mjs';
-import { endLeftoverBroker } from './rabbitmq.mjs';
+import { endLeftoverBroker } from '../servers/rabbitmq.mjs';
 
 test.each([
   ['beam.smp -s rabbit boot -safeguard FOLDER -syslog', true],

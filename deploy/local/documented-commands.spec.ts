@@ -6,9 +6,9 @@ const TOLD_IN = [
   'docs/operators.md',
   'docs/upgrades.md',
   'docs/limits.md',
-  'deploy/local/summary.mjs',
+  'deploy/local/runtime/summary.mjs',
   'deploy/local/start.mjs',
-  'deploy/local/running-mesh.mjs',
+  'deploy/local/runtime/running-system.mjs',
   '.ci/run',
 ];
 

@@ -1,12 +1,12 @@
 /** The processes of the mesh on top of a prepared database and broker. Loaded once dependencies and build are there. */
 import { join } from 'node:path';
 import { auditKeyFile } from './audit-keys.mjs';
-import { REPOSITORY } from './install.mjs';
-import { Keeper } from './keeper.mjs';
-import { startMailSink } from './mail-sink.mjs';
-import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, operatorsSettings, SERVICES } from './mesh.mjs';
+import { REPOSITORY } from '../install.mjs';
+import { Keeper } from './supervisor.mjs';
+import { startMailSink } from '../mail-sink.mjs';
+import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, operatorsSettings, SERVICES } from './services.mjs';
 import { say, step } from './progress.mjs';
-import { databaseUrl } from './provision.mjs';
+import { databaseUrl } from '../provision.mjs';
 import { serviceProcess, untilHealthy } from './service-process.mjs';
 import { printSummary } from './summary.mjs';
 

@@ -6,8 +6,8 @@ import { randomInt } from 'node:crypto';
 import { chmodSync, mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { newPassword, startPostgres } from './postgres.mjs';
-import { startBroker } from './rabbitmq.mjs';
+import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
+import { startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 
 const USUAL_SEED = 11;
 const IN_MEMORY = '/dev/shm';

@@ -10,7 +10,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runToEnd } from './processes.mjs';
+import { runToEnd } from '../runtime/processes.mjs';
 
 /** Raised when this machine cannot give us a program; the caller says what else can be done. */
 export class NotFetched extends Error {}
@@ -20,7 +20,7 @@ function cacheFolder(env) {
     ? [env.SAFEGUARD_CACHE]
     : [
         env.XDG_CACHE_HOME ? join(env.XDG_CACHE_HOME, 'return-safeguard') : join(homedir(), '.cache', 'return-safeguard'),
-        fileURLToPath(new URL('../../.cache', import.meta.url)),
+        fileURLToPath(new URL('../../../.cache', import.meta.url)),
       ];
   for (const folder of choices) {
     try {

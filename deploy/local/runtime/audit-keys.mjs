@@ -1,7 +1,7 @@
 /** The keys by which each service signs its audit log's checkpoints: one file a service, made once, never replaced. */
 import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
-import { makeKey } from './whole-file.mjs';
+import { makeKey } from './atomic-file.mjs';
 
 /** Services that keep an audit log. The gateway's key is made apart from theirs: who breaks in at the public door finds no other. */
 export const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];

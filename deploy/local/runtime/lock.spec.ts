@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ended, stopChild } from './processes.mjs';
 
-const LOCK = resolve('deploy/local/lock.mjs');
+const LOCK = resolve('deploy/local/runtime/lock.mjs');
 
 /** A starter as the lock sees one: a process whose command line names the program. Says what it got, then holds on. */
 function starter(folder: string, before = '') {

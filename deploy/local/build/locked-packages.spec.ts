@@ -6,8 +6,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { install, installIsCurrent } from './install.mjs';
-import { abandonPrograms } from './processes.mjs';
+import { install, installIsCurrent } from '../install.mjs';
+import { abandonPrograms } from '../runtime/processes.mjs';
 
 const NAME = '@some/part';
 const USUAL = '/@some/part/-/part-1.0.0.tgz';

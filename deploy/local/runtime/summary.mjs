@@ -1,5 +1,5 @@
 /** What a person sees once everything is up: where it is, who can sign in, what to try. */
-import { DEMO_USERS } from '../../dist/libs/identity/src/demo-users.js';
+import { DEMO_USERS } from '../../../dist/libs/identity/src/demo-users.js';
 import { paint, say } from './progress.mjs';
 
 const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`;

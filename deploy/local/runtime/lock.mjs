@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isOurs, pause } from './processes.mjs';
-import { createFile, replaceFile } from './whole-file.mjs';
+import { createFile, replaceFile } from './atomic-file.mjs';
 
 const PROGRAM = 'deploy/local/start.mjs';
 

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { rolldown } from 'rolldown';
-import { DATABASES } from './mesh.mjs';
+import { DATABASES } from '../runtime/services.mjs';
 
 /** TypeORM asks Node for `pg` by a computed name, and must get the copy we use; the other is for tests and not installed in production. */
 const LEFT_TO_NODE = ['pg', '@nestjs/testing'];

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { SERVICES } from './mesh.mjs';
+import { SERVICES } from '../runtime/services.mjs';
 
 /** Prints, when the program ends, every file of a library that Node itself was asked for. */
 const TELL_LOADED = `

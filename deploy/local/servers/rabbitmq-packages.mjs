@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { librariesIn, NotFetched, unpackedPackages } from './debian-packages.mjs';
-import { runToEnd } from './processes.mjs';
+import { runToEnd } from '../runtime/processes.mjs';
 
 const PACKAGES = [
   'rabbitmq-server',

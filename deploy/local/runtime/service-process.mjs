@@ -6,10 +6,10 @@ import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { LogFile } from './log-file.mjs';
 import { ended, endProcess, isOurs, pause, stopChild } from './processes.mjs';
-import { NODE_MEMORY_ENV } from './mesh.mjs';
+import { NODE_MEMORY_ENV } from './services.mjs';
 import { paint, say } from './progress.mjs';
 
-const FOLLOW_PARENT = new URL('./follow-parent.mjs', import.meta.url).href;
+const FOLLOW_PARENT = new URL('./exit-with-parent.mjs', import.meta.url).href;
 const COLOURS = [36, 35, 34, 32, 33, 96, 95];
 const LEVELS = { 10: 'trace', 20: 'debug', 30: 'info', 40: 'warn', 50: 'error', 60: 'fatal' };
 const SHOWN_FIELDS = /^(?!level$|time$|pid$|hostname$|msg$|message$|name$|service$|context$|req$|res$|err$|v$|trace)/;

@@ -1,2 +1,0 @@
-/** Stops what the set-up started, and only that. */
-export { tearDown as default } from './jest-global-setup.mjs';

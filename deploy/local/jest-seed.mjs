@@ -1,4 +1,0 @@
-/** Property tests draw the same cases every time, a full run its own (jest-global-setup.mjs says by which seed). */
-import fc from 'fast-check';
-
-fc.configureGlobal({ seed: Number(process.env.TEST_SEED) });
