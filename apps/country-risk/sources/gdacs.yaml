@@ -24,10 +24,28 @@ layouts:
       from: { from: 'gdacs:fromdate', optional: true }
       updated: { from: [pubDate, 'gdacs:fromdate'], optional: true }
       title: title
+  # GeoJSON. Each event has one centroid; the other features are its outlines and tracks.
+  - format: json
+    records: features.*
+    skipRows: { shape: '^(?!Point_Centroid$).' }
+    columns:
+      shape: { from: properties.Class, optional: true }
+      iso3: { from: properties.iso3, optional: true }
+      country: properties.country
+      type: properties.eventtype
+      event: properties.eventid
+      level: properties.alertlevel
+      current: { from: properties.iscurrent, optional: true }
+      from: properties.fromdate
+      # Not `todate`: for a flood it can be a forecast.
+      updated: [properties.datemodified, properties.fromdate]
+      title: [properties.htmldescription, properties.name]
 country:
   from: [{ column: country, scheme: name }, { column: iso3, scheme: alpha3 }]
   many: ','
   leaveOutEmpty: true
+  # The feed also names seas, ridges and islands.
+  reportUnknown: true
 flags:
   - flag: crisisEvent
     values:
@@ -35,4 +53,4 @@ flags:
       - { column: current, classes: { 'true': 'yes', 'false': over } }
     key: [type, event]
     text: [title]
-    days: [{ column: from, as: [http-date] }]
+    days: [{ column: from, as: [http-date, day] }]

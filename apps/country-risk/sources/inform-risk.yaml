@@ -8,7 +8,7 @@ licence: CC BY 4.0
 address: https://drmkc.jrc.ec.europa.eu/inform-index
 edition:
   sheet: About
-  title: '^\d{4}(?: \d(?:st|nd|rd|th) edition)?$'
+  title: '^(?:Mid )?\d{4}(?: \d(?:st|nd|rd|th) edition)?$'
   release: '^(\d{1,2}) ([A-Z][a-z]+) (\d{4}) v\.? ?(\d+\.\d+\.\d+)'
 period: { release: true }
 missing: [x]
@@ -16,7 +16,9 @@ once: [iso3]
 rows: { atLeast: 150, atMost: 260 }
 layouts:
   - format: xlsx
-    sheet: '^INFORM Risk \d{4} \(a-z\)$'
+    sheet: '^INFORM Risk (?:Mid )?\d{4} \(a-z\)$'
+    # The row of units below the header.
+    skipRows: { iso3: '^\(a-z\)$' }
     columns:
       iso3: ISO3
       risk: INFORM RISK

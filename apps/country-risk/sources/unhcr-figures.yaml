@@ -11,7 +11,12 @@ period: { column: year, as: year }
 missing: ['-']
 layouts:
   - format: csv
-    columns: { year: Year, origin: Country of Origin ISO, refugees: Refugees, asylumSeekers: Asylum-seekers }
+    columns:
+      year: Year
+      origin: Country of Origin ISO
+      refugees: Refugees
+      asylumSeekers: Asylum-seekers
+      others: { from: Other people in need of international protection, optional: true }
 country:
   from: [{ column: origin, scheme: alpha3 }]
   # Stateless, Tibetan, unknown: no destination of a return.
@@ -19,6 +24,8 @@ country:
 values:
   - indicator: displaced-per-thousand
     columns: [refugees, asylumSeekers]
+    # Most displaced Venezuelans are counted here. Older files lack the column.
+    plus: [others]
     combine: sum
     per: { indicator: population, times: 1000 }
     direction: higher-is-worse

@@ -28,6 +28,7 @@ codes:
   'DR Congo (Zaire)': CD
   'Dem. Rep. of the Congo': CD
   "Democratic People's Republic of Korea": KP
+  'Democratic Republic of Congo': CD
   'Democratic Republic of Congo (Kinshasa)': CD
   'Democratic Republic of the Congo': CD
   'Democratic Republic of the Congo (D.R.C.)': CD
@@ -39,6 +40,7 @@ codes:
   'Great Britain': GB
   'Iran': IR
   'Iran (Islamic Republic of)': IR
+  'Islamic Republic of Iran': IR
   'Israel and Palestine': [IL, PS]
   'Israel and the Occupied Palestinian Territories': [IL, PS]
   'Israel, the West Bank and Gaza': [IL, PS]
@@ -64,6 +66,7 @@ codes:
   'Northern Marianas': MP
   'Palestine': PS
   'Pitcairn Island': PN
+  'Republic of Congo': CG
   'Republic of Congo (Brazzaville)': CG
   'Republic of Korea': KR
   'Republic of Moldova': MD
@@ -80,6 +83,7 @@ codes:
   'Sint Eustatius': BQ
   'Sint Maarten': SX
   'Slovak Republic (Slovakia)': SK
+  'Solomon Is.': SB
   'Solomon Island': SB
   'South Korea': KR
   'South Korea (Republic of Korea)': KR
@@ -101,8 +105,10 @@ codes:
   'Taiwan': TW
   'Tanzania': TZ
   'The Bahamas': BS
+  'The Democratic Republic of Congo': CD
   'The Gambia': GM
   'The Kyrgyz Republic': KG
+  'The Republic of North Macedonia': MK
   'The former Yugoslav Republic of Macedonia': MK
   'Timor-Leste (East Timor)': TL
   'Turkey': TR

@@ -2,6 +2,10 @@ import type { DestinationLevel } from '@safeguard/contracts';
 import type { DestinationRules, DimensionRule, IndicatorRule, KnownLevel } from '../rulebook/rulebook-content.js';
 import { staleOn } from './staleness.js';
 
+/** `original`: read from the publisher's own file; `transcribed`: from a re-publisher's copy; `derived`: calculated here. */
+export const ORIGINS = ['original', 'transcribed', 'derived'] as const;
+export type Origin = (typeof ORIGINS)[number];
+
 /** One value of one indicator, with where it comes from (domain reference 6: every value keeps these). */
 export interface IndicatorValue {
   readonly indicator: string;
@@ -18,6 +22,8 @@ export interface IndicatorValue {
   readonly licence: string;
   /** Address or document it was taken from. */
   readonly source: string;
+  /** Absent where nobody stated it. */
+  readonly origin?: Origin;
   /** Import or act that brought it. */
   readonly importId: string;
   readonly checksum: string;

@@ -5,7 +5,7 @@ import type { SourceRow } from './source-row.js';
 
 /** An hour without a zone is taken as UTC: it is only compared with others of its publisher. */
 function momentOf(text: string, day: string): string {
-  const [, hour, zone = 'Z'] = /^[\d-]{10}[T ](\d\d:\d\d:\d\d)(?:\.\d+)?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
+  const [, hour, zone = 'Z'] = /^(?:[\d-]{10}|\d{1,2} \w{3} \d{4})[T ](\d\d:\d\d:\d\d)(?:\.\d+)?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
   const moment = Date.parse(/^\w+, .* \d\d:\d\d:\d\d GMT$/.test(text) ? text : `${day}T${hour ?? '00:00:00'}${zone}`);
   return new Date(Number.isNaN(moment) ? day : moment).toISOString();
 }

@@ -62,7 +62,7 @@ function readDay(text: string, form: DayForm): string | null {
       return match === null || month === 0 ? null : lastOfMonth(Number(match[2]), month);
     }
     case 'http-date': {
-      const match = /^[A-Z][a-z]{2}, (\d{1,2}) ([A-Z][a-z]{2}) (\d{4})/.exec(text);
+      const match = /^(?:[A-Z][a-z]{2}, )?(\d{1,2}) ([A-Z][a-z]{2}) (\d{4})/.exec(text);
       const month = monthNumber(match?.[2] ?? '');
       return match === null || month === 0 ? null : `${match[3] ?? ''}-${two(month)}-${two(match[1] ?? '')}`;
     }

@@ -57,6 +57,12 @@ function jsonPlace(error: unknown, text: string): string {
   return `row ${String(lines.length)}, column ${String((lines.at(-1)?.length ?? 0) + 1)}`;
 }
 
+/** Empties the geometries of a GeoJSON text. No source reads them, and one storm's outline can exceed the limit on parts. */
+export function withoutCoordinates(bytes: Buffer): Buffer {
+  const emptied = bytes.toString('latin1').replace(/"coordinates"\s*:\s*\[[\d\s,.eE+[\]-]*\]/g, '"coordinates":[]');
+  return Buffer.from(emptied, 'latin1');
+}
+
 export function readJson(bytes: Buffer): unknown {
   const text = decode(bytes);
   checkParts(text, ',[{', 'json');

@@ -8,7 +8,7 @@ import { shippedRulebook } from '../../rulebook/load-rulebook.js';
 import type { DestinationRules } from '../../rulebook/rulebook-content.js';
 import { indicatorRules } from '../indicator-value.js';
 import type { PublishersCodes } from './places.js';
-import type { CodeTable, SourceDescription } from './source-description.js';
+import type { CodeTable, Layout, SourceDescription } from './source-description.js';
 
 export interface Sources {
   readonly byName: ReadonlyMap<string, SourceDescription>;
@@ -50,12 +50,12 @@ function readYaml(folder: string, file: string, validate: ValidateFunction): unk
 }
 
 /** Names of the columns a description uses: each must be one of every layout, else a file could never be read by it. */
-function usedColumns(source: SourceDescription): string[] {
+function usedColumns(source: SourceDescription, layout: Layout): string[] {
   const said = [source.publisher, source.licence, source.address, source.edition, source.period].flatMap((one) =>
     typeof one === 'object' && 'column' in one ? [one.column] : [],
   );
-  const values = (source.values ?? []).flatMap(({ column, columns, where, indicator }) => [
-    ...(column === undefined ? [] : [column]),
+  const values = (source.values ?? []).flatMap(({ column, columns, rankOf, where, indicator }) => [
+    ...(column === undefined ? [] : [Object.hasOwn(layout.columns, column) ? column : (rankOf?.column ?? column)]),
     ...(columns ?? []),
     ...Object.keys(where ?? {}),
     ...(typeof indicator === 'object' ? [indicator.column] : []),
@@ -63,12 +63,12 @@ function usedColumns(source: SourceDescription): string[] {
   const flags = (source.flags ?? []).flatMap((flag) => [...flag.values.map(({ column }) => column), ...flag.key, ...flag.text]);
   const region = source.region === undefined ? [] : [source.region.column, ...Object.keys(source.region.where ?? {})];
   const single = [source.alive?.column, source.looksUp?.allCountriesIn].filter((column) => column !== undefined);
-  return [...said, ...values, ...flags, ...region, ...(source.once ?? []), ...single];
+  return [...said, ...values, ...flags, ...region, ...(source.once ?? []), ...single, ...Object.keys(layout.skipRows ?? {})];
 }
 
 function checkColumns(file: string, source: SourceDescription): void {
   for (const layout of source.layouts) {
-    const lacking = usedColumns(source).find((column) => !Object.hasOwn(layout.columns, column));
+    const lacking = usedColumns(source, layout).find((column) => !Object.hasOwn(layout.columns, column));
     if (lacking !== undefined) throw new SourceError(file, 1, `the ${layout.format} layout says nothing of the column ${lacking}`);
     if (!source.country.from.some(({ column }) => Object.hasOwn(layout.columns, column))) {
       throw new SourceError(file, 1, `the ${layout.format} layout says nothing of the country`);

@@ -10,11 +10,12 @@ import { checksOf } from './checks.js';
 import type { OtherSheets } from './checks.js';
 import { patternOf } from './pattern.js';
 import { readPlace } from './places.js';
+import type { Place } from './places.js';
 import { openEventOf, readFlag } from './read-flag.js';
 import { readRelease } from './read-period.js';
 import type { Release } from './read-period.js';
 import type { ReadingContext } from './reading-context.js';
-import type { SourceDescription } from './source-description.js';
+import type { CountryRule, SourceDescription } from './source-description.js';
 import type { SourceRow } from './source-row.js';
 import { ValueReader } from './value-reader.js';
 
@@ -69,14 +70,12 @@ export class SourceReader {
       throw new RefusedImport([{ pointer: this.firstPlace(row), rule: 'rows', detail: `there are more than ${String(most)} rows` }]);
     }
     this.checkOnce(row);
-    const countries = this.countriesOf(row);
+    const { countries, unknown } = this.placesOf(row);
     // A storm at sea is of no country, and shows that the source lives all the same.
     const undated = this.alive?.see(row, countries ?? []) ?? null;
     if (undated !== null) this.problem(undated);
-    if (countries === null) {
-      this.nameUnplaced(row);
-      return;
-    }
+    if (countries === null || unknown.length > 0) this.nameUnplaced(row, unknown);
+    if (countries === null) return;
     const all = this.source.looksUp?.allCountriesIn;
     if (all !== undefined && (row.text(all) ?? '') === '') this.lacksCountries = true;
     for (const check of this.checks) for (const found of check.row(row, this.codeOf(row))) this.problem(found);
@@ -137,10 +136,11 @@ export class SourceReader {
   }
 
   /** A cyclone that is still at sea is entered nowhere: only an analyst can say where it is heading. */
-  private nameUnplaced(row: SourceRow): void {
+  private nameUnplaced(row: SourceRow, unknown: readonly string[]): void {
+    const places = unknown.length === 0 ? '' : ` (unknown place: ${beginning(unknown.join(', '), 100)})`;
     for (const name of (this.source.flags ?? []).flatMap((rule) => openEventOf(rule, row) ?? [])) {
       this.unplaced.count += 1;
-      if (this.unplaced.names.length < MOST_LEFT_OUT) this.unplaced.names.push(printable(name));
+      if (this.unplaced.names.length < MOST_LEFT_OUT) this.unplaced.names.push(printable(name + places));
     }
   }
 
@@ -160,29 +160,39 @@ export class SourceReader {
     }
   }
 
-  /** null: the row is of no country, or of none that can be told. */
-  private countriesOf(row: SourceRow): readonly string[] | null {
-    const { from, many, leaveOutEmpty } = this.source.country;
-    for (const { column, scheme, extract, upper } of from) {
-      const whole = row.text(column) ?? '';
-      const text = extract === undefined ? whole : (patternOf(extract).exec(whole)?.[1] ?? '');
-      const listed = many === undefined ? [text] : text.split(many, MOST_NAMES + 1);
-      if (listed.length > MOST_NAMES) throw refused(row.at(column), 'country', `lists more than ${String(MOST_NAMES)} countries`);
-      const names = listed.map((name) => name.trim()).filter((name) => name !== '');
-      if (names.length === 0) continue;
-      const places = names.map((name) =>
-        readPlace(upper === true ? name.toUpperCase() : name, scheme, this.source.country, this.context.codes),
-      );
-      for (const place of places) {
-        if ('problem' in place) this.problem({ pointer: row.at(column), rule: 'country', detail: place.problem });
+  /** `countries` null: the row is of no country, or of none that can be told. `unknown`: names that are left to the analyst. */
+  private placesOf(row: SourceRow): { countries: readonly string[] | null; unknown: readonly string[] } {
+    const { from, leaveOutEmpty, reportUnknown } = this.source.country;
+    const countries = new Set<string>();
+    const unknown: string[] = [];
+    let isNamed = false;
+    for (const rule of from) {
+      const places = this.placesIn(row, rule);
+      isNamed ||= places.length > 0;
+      for (const { name, place } of places) {
+        if ('countries' in place) for (const country of place.countries) countries.add(country);
         else if ('leftOut' in place) this.leaveOut(place.leftOut);
+        else if (reportUnknown === true) unknown.push(name);
+        else this.problem({ pointer: row.at(rule.column), rule: 'country', detail: place.problem });
       }
-      const countries = [...new Set(places.flatMap((place) => ('countries' in place ? place.countries : [])))];
-      return countries.length === 0 ? null : countries;
+      if (isNamed && unknown.length === 0) break;
     }
-    if (leaveOutEmpty === true) this.leaveOut('names no country');
-    else this.problem({ pointer: row.at(from[0]?.column ?? ''), rule: 'country', detail: 'nothing names the country' });
-    return null;
+    for (const name of unknown) this.leaveOut(name);
+    if (!isNamed && leaveOutEmpty === true) this.leaveOut('names no country');
+    else if (!isNamed) this.problem({ pointer: row.at(from[0]?.column ?? ''), rule: 'country', detail: 'nothing names the country' });
+    return { countries: countries.size === 0 ? null : [...countries], unknown };
+  }
+
+  private placesIn(row: SourceRow, { column, scheme, extract, upper }: CountryRule['from'][number]): { name: string; place: Place }[] {
+    const { country } = this.source;
+    const read = (name: string): Place => readPlace(upper === true ? name.toUpperCase() : name, scheme, country, this.context.codes);
+    const whole = row.text(column) ?? '';
+    const text = extract === undefined ? whole : (patternOf(extract).exec(whole)?.[1] ?? '');
+    // "Moldova, Republic of" is one name, although it holds the separator.
+    const listed = country.many === undefined || 'countries' in read(text) ? [text] : text.split(country.many, MOST_NAMES + 1);
+    if (listed.length > MOST_NAMES) throw refused(row.at(column), 'country', `lists more than ${String(MOST_NAMES)} countries`);
+    const names = listed.map((name) => name.trim()).filter((name) => name !== '');
+    return names.map((name) => ({ name, place: read(name) }));
   }
 
   private checkOnce(row: SourceRow): void {

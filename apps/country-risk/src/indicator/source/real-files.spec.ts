@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { readAs, refusalOf, SHARED_DATA } from '../../../test/read-source.js';
 import { zipOf } from '../../../test/zip.js';
 import type { ParsedEdition } from '../import-format.js';
@@ -222,4 +223,24 @@ realFile('a source that stands still is refused: a year old though it arrived to
   );
   const same = await refusalOf(readAs('travel-au', Buffer.from(ireland), { edition: 'site', asOf: '2026-08-22' }));
   expect(same.map(({ rule }) => rule)).toContain('alive');
+});
+
+realFile('WGI: ranks derived from the estimates of 2023 equal the published ones', async () => {
+  const given = { edition: '2024 update' };
+  const text = gunzipSync(readFileSync(join(SHARED_DATA, 'wgi/wgidataset.csv.gz'))).toString();
+  const published = await readAs('wgi', Buffer.from(text), given);
+  const derived = await readAs('wgi', Buffer.from(text.replace('pctrank', 'unused')), given);
+  expect(countBy(derived.values, ({ origin }) => origin)).toEqual({ derived: 213 * 3 });
+  const errors = derived.values.map(
+    ({ country, indicator, value }) => Number(value) - Number(valueOf(published, country, indicator)?.value),
+  );
+  expect(Math.max(...errors.map(Math.abs))).toBeLessThan(0.0001);
+});
+
+realFile('GDACS: whole feeds in RSS and GeoJSON', async () => {
+  const week = await readAs('gdacs', 'current/gdacs_rss_7d_2022-11-26.xml', { edition: 'feed', asOf: '2022-11-26', wholeWorld: true });
+  expect(week).toMatchObject({ rowsRead: 315, leftOut: { 'Banda Sea': expect.any(Number) }, lookedUp: { isOfWorld: true } });
+  const map = await readAs('gdacs', 'current/gdacs_2026-06-29.geojson', { edition: 'feed', asOf: '2026-06-29', wholeWorld: true });
+  expect([map.rowsRead, map.leftOut]).toEqual([202, {}]);
+  expect(map.flags.filter(({ value }) => value !== null).map(({ country }) => country)).toEqual(['PH', 'MG']);
 });

@@ -58,6 +58,11 @@ export interface Layout {
   readonly charset?: 'utf-8' | 'windows-1252';
   /** Sheet of a workbook. */
   readonly sheet?: string;
+  /** Instead of `sheet`: the table continues over all of these sheets. Only their first `firstColumns` columns are read. */
+  readonly sheets?: readonly string[];
+  readonly firstColumns?: number;
+  /** Column → pattern. A row that matches holds no data, such as a row of units. */
+  readonly skipRows?: Readonly<Record<string, string>>;
   /** Files of a ZIP archive; each must be there. */
   readonly files?: readonly string[];
   /** Path to the records of a JSON or XML document; '' is the document. */
@@ -87,6 +92,8 @@ export interface CountryRule {
   readonly leaveOut?: readonly string[];
   /** Rows that name no country are left out, and counted. */
   readonly leaveOutEmpty?: boolean;
+  /** An unknown name does not refuse the file: the next column of `from` is read too, and the analyst is shown the event. */
+  readonly reportUnknown?: boolean;
   /** Separator where one cell names several. */
   readonly many?: string;
 }
@@ -108,6 +115,10 @@ export interface ValueRule {
   readonly column?: string;
   /** Summed in each row. */
   readonly columns?: readonly string[];
+  /** Added to `columns` where the file has them. */
+  readonly plus?: readonly string[];
+  /** In a layout without `column`: the column of estimates from which a percentile rank is derived, and their range. */
+  readonly rankOf?: { readonly column: string; readonly range: readonly [number, number] };
   readonly where?: Readonly<Record<string, string>>;
   /** Both are stated again and compared with the rulebook: a scale that runs the other way would turn every judgement round. */
   readonly direction?: 'higher-is-worse' | 'higher-is-better';

@@ -28,6 +28,9 @@ function headerBy(layouts: readonly Layout[], first: readonly GridRow[], table: 
   throw nearest ?? refused('file', 'format', 'no layout fits the file');
 }
 
+const isSkipped = ({ skipRows = {} }: Layout, row: SourceRow): boolean =>
+  Object.entries(skipRows).some(([column, pattern]) => patternOf(pattern).test(row.text(column) ?? ''));
+
 const isBlank = (cells: readonly unknown[]): boolean => cells.every((cell) => tidy(cell) === '');
 
 /** Rows under a header, wherever it stands. `ragged`: a row may be shorter than its header, as in workbooks. */
@@ -38,15 +41,16 @@ async function* tableRows(
   ragged: boolean,
 ): AsyncGenerator<SourceRow> {
   const first: GridRow[] = [];
-  let header: Header | undefined;
-  const read = function* (row: GridRow, known: Header): Generator<SourceRow> {
+  let header: { layout: Layout; header: Header } | undefined;
+  const read = function* (row: GridRow, { layout, header: known }: NonNullable<typeof header>): Generator<SourceRow> {
     if (row.number < known.dataFrom || isBlank(row.cells)) return;
     const width = known.titles.length;
     if ((!ragged && row.cells.length < width) || row.cells.slice(width).some((cell) => tidy(cell) !== '')) {
       const place = `${table === null ? '' : `${table}, `}row ${String(row.number)}`;
       throw refused(place, 'columns', `has ${String(row.cells.length)} columns, not ${String(width)} as the header has`);
     }
-    yield gridRow(known, row, table, ragged);
+    const next = gridRow(known, row, table, ragged);
+    if (!isSkipped(layout, next)) yield next;
   };
   for await (const row of rows) {
     if (header !== undefined) {
@@ -55,11 +59,11 @@ async function* tableRows(
     }
     first.push(row);
     if (first.length < ROWS_FOR_HEADER) continue;
-    header = headerBy(layouts, first, table).header;
+    header = headerBy(layouts, first, table);
     for (const early of first) yield* read(early, header);
   }
   if (header !== undefined) return;
-  header = headerBy(layouts, first, table).header;
+  header = headerBy(layouts, first, table);
   for (const early of first) yield* read(early, header);
 }
 
@@ -72,13 +76,20 @@ async function* workbookRows(
   sheets: ReadonlyMap<string, readonly (readonly unknown[])[]>,
 ): AsyncGenerator<SourceRow> {
   const layouts = layoutsFor(source, 'xlsx');
-  for (const layout of layouts) {
-    const name = [...sheets.keys()].find((sheet) => patternOf(layout.sheet ?? '.').test(tidy(sheet)));
-    if (name === undefined) continue;
-    yield* tableRows(gridOf(sheets.get(name) ?? []), [layout], name, true);
+  const spread = layouts.find((layout) => layout.sheets?.some((name) => sheets.has(name)) === true);
+  if (spread?.sheets !== undefined) {
+    const lacking = spread.sheets.find((name) => !sheets.has(name));
+    if (lacking !== undefined) throw refused('workbook', 'sheet', `there is no sheet named ${lacking}: import the whole workbook`);
+    for (const name of spread.sheets) yield* tableRows(gridOf(sheets.get(name) ?? []), [spread], name, true);
     return;
   }
-  const names = layouts.map(({ sheet }) => sheet ?? '.').join(' or ');
+  for (const name of sheets.keys()) {
+    const fitting = layouts.filter((layout) => layout.sheets === undefined && patternOf(layout.sheet ?? '.').test(tidy(name)));
+    if (fitting.length === 0) continue;
+    yield* tableRows(gridOf(sheets.get(name) ?? []), fitting, name, true);
+    return;
+  }
+  const names = layouts.map((layout) => layout.sheets?.join(', ') ?? layout.sheet ?? '.').join(' or ');
   throw refused('workbook', 'sheet', `there is no sheet named like ${names}, only ${[...sheets.keys()].slice(0, 20).join(', ')}`);
 }
 
@@ -109,7 +120,9 @@ function* documentRows(
   const layouts = layoutsFor(source, format);
   const missing: string[] = [];
   for (const layout of layouts) {
-    const rows = recordsAt(document, layout.records ?? '').map((record) => treeRow(layout, record, document));
+    const rows = recordsAt(document, layout.records ?? '')
+      .map((record) => treeRow(layout, record, document))
+      .filter((row) => !isSkipped(layout, row));
     const lacking = requiredColumns(layout).filter((column) => rows.every((row) => row.text(column) === undefined));
     if (rows.length > 0 && lacking.length === 0) {
       yield* rows;

@@ -17,22 +17,27 @@ export const isMissing = (source: SourceDescription, text: string): boolean => (
 export const readsCounts = (rule: ValueRule, indicator: IndicatorRule): boolean =>
   rule.times === undefined && rule.classes === undefined && (rule.per !== undefined || isCounted(indicator));
 
+/** Where a row has no published rank: the estimates to derive one from. */
+export const estimatesIn = ({ column = '', rankOf }: ValueRule, row: SourceRow): ValueRule['rankOf'] =>
+  rankOf !== undefined && row.text(column) === undefined ? rankOf : undefined;
+
 /** The cells of a row that a rule reads: one, the sum of several, or one for each year. */
 export function valueCells(source: SourceDescription, rule: ValueRule, indicator: IndicatorRule, row: SourceRow): readonly ValueCell[] {
   if (rule.columns !== undefined) {
-    const texts = rule.columns.map((column) => row.text(column));
-    const first = rule.columns[0] ?? '';
+    const columns = [...rule.columns, ...(rule.plus ?? []).filter((column) => row.text(column) !== undefined)];
+    const texts = columns.map((column) => row.text(column));
+    const first = columns[0] ?? '';
     const isHidden = (text: string | undefined): boolean => text !== undefined && isMissing(source, text);
     if (texts.every(isHidden)) return [{ text: source.missing?.[0] ?? '', at: row.at(first), heading: '' }];
     const summand = (text: string): number | null => (readsCounts(rule, indicator) && !isCount(text) ? null : numberOf(text));
     // What is known of a row counts: left out for one hidden cell, all of it would be missing from the sum of its country.
     const numbers = texts.map((text) => (isHidden(text) ? 0 : summand(text ?? '')));
     const broken = numbers.findIndex((value) => value === null || value < 0);
-    if (broken >= 0) return [{ text: texts[broken], at: row.at(rule.columns[broken] ?? first), heading: '' }];
-    const at = rule.columns.map((column) => row.at(column)).join(' + ');
+    if (broken >= 0) return [{ text: texts[broken], at: row.at(columns[broken] ?? first), heading: '' }];
+    const at = columns.map((column) => row.at(column)).join(' + ');
     return [{ text: String(numbers.reduce<number>((sum, value) => sum + (value ?? 0), 0)), at, heading: '' }];
   }
-  const column = rule.column ?? '';
+  const column = estimatesIn(rule, row)?.column ?? rule.column ?? '';
   if ('columnName' in source.period) {
     return row
       .periods(column)

@@ -7,6 +7,7 @@ import { HOLDS_NUL } from '../storable-text.js';
 import { A_COUNT, isCount, numberOf, shown } from './cell.js';
 import { Collected, SOMEWHERE } from './collected.js';
 import type { Observation } from './collected.js';
+import { derivedRanks } from './derived-ranks.js';
 import { Parties } from './parties.js';
 import { regionNamed } from './places.js';
 import { readPeriod } from './read-period.js';
@@ -14,7 +15,7 @@ import type { Period, Release } from './read-period.js';
 import type { ReadingContext } from './reading-context.js';
 import type { Said, SourceDescription, ValueRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
-import { isMissing, readsCounts, valueCells } from './value-cells.js';
+import { estimatesIn, isMissing, readsCounts, valueCells } from './value-cells.js';
 import type { ValueCell } from './value-cells.js';
 
 export interface Told {
@@ -27,6 +28,8 @@ const LONGEST_TEXT = 300;
 /** Reads the values of rows: which indicator, of which period, how much. */
 export class ValueReader {
   private readonly collected = new Collected();
+  private readonly estimates = new Collected();
+  private readonly lackedColumns = new Set<string>();
   private readonly parties: Parties;
   missing = 0;
 
@@ -55,12 +58,15 @@ export class ValueReader {
         this.told.problem({ pointer: at, rule: 'indicator', detail: `${shown(code)} is no indicator of the rulebook` });
         continue;
       }
+      for (const column of rule.plus ?? []) if (row.text(column) === undefined) this.lackedColumns.add(column);
       for (const cell of valueCells(this.source, rule, indicator, row)) this.readCell(rule, indicator, row, countries, cell);
     }
   }
 
   end(): { values: ParsedValue[]; notes: string[] } {
-    const observations = [...this.collected.observations(this.source.keep), ...this.membership()];
+    const { ranks, problems } = derivedRanks(this.estimates.observations(this.source.keep), this.estimates.observations('all'));
+    for (const found of problems) this.told.problem(found);
+    const observations = [...this.collected.observations(this.source.keep), ...ranks, ...this.membership()];
     const whole = observations.filter(({ region }) => region === null);
     const regional = this.source.region === undefined ? [] : this.byRegion(observations, whole);
     const without = new Set<string>();
@@ -75,11 +81,19 @@ export class ValueReader {
       const final =
         typeof value === 'number' && rule?.per !== undefined ? Number(((value / base) * rule.per.times).toPrecision(10)) : value;
       this.checkRange(indicator, final, at);
-      return [{ country, region, indicator, value: final, ...provenance }];
+      return [
+        { country, region, indicator, value: final, ...provenance, ...(rule?.per === undefined ? {} : { origin: 'derived' as const }) },
+      ];
     });
     const named = [...without].sort();
     const note = `no population on file for ${named.slice(0, 20).join(', ')}${named.length > 20 ? ` and ${String(named.length - 20)} more` : ''}`;
-    return { values, notes: named.length === 0 ? [] : [note] };
+    const lacked = [...this.lackedColumns].map((column) => `the file has no column "${this.headerOf(column)}", so its sums may be too low`);
+    return { values, notes: [...(named.length === 0 ? [] : [note]), ...lacked] };
+  }
+
+  private headerOf(column: string): string {
+    const rule = this.source.layouts[0]?.columns[column] ?? column;
+    return [typeof rule === 'object' && 'from' in rule ? rule.from : rule].flat()[0] ?? column;
   }
 
   /** A region has the events located in it, and all of its country that are not: it never reads safer than they allow. */
@@ -127,13 +141,14 @@ export class ValueReader {
       this.told.problem({ pointer: at, rule: 'day', detail: period.problem });
       return;
     }
-    const value = this.valueOf(rule, indicator, row, cell);
+    const estimates = estimatesIn(rule, row);
+    const value = estimates === undefined ? this.valueOf(rule, indicator, row, cell) : this.estimateOf(cell, estimates.range);
     if (value === null) return;
     const provenance = this.provenance(row, period);
     for (const country of countries) {
       for (const region of this.regionsOf(rule, row, country)) {
         const next = { country, region, indicator: indicator.code, value, provenance, at: cell.at };
-        const clash = this.collected.add(next, rule.combine);
+        const clash = (estimates === undefined ? this.collected : this.estimates).add(next, rule.combine);
         if (clash !== undefined)
           this.told.problem({
             pointer: cell.at,
@@ -142,6 +157,13 @@ export class ValueReader {
           });
       }
     }
+  }
+
+  private estimateOf({ text = '', at }: ValueCell, [low, high]: readonly [number, number]): number | null {
+    const value = numberOf(text);
+    if (value !== null && value >= low && value <= high) return value;
+    this.told.problem({ pointer: at, rule: 'value', detail: `${shown(text)} must be an estimate from ${String(low)} to ${String(high)}` });
+    return null;
   }
 
   private valueOf(rule: ValueRule, indicator: IndicatorRule, row: SourceRow, { text, at }: ValueCell): number | string | null {

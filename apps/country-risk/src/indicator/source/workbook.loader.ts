@@ -14,16 +14,26 @@ const bytesOf = (cell: Cell): number => 16 + (typeof cell === 'string' ? 2 * cel
 /** A formula that failed gives no figure. */
 const cellOf = (cell: SheetCell): Cell => (cell instanceof Date ? cell.toISOString() : typeof cell === 'object' ? null : cell);
 
-/** Every sheet of a workbook whose archive has these entries. */
-export async function readSheets(bytes: Buffer, entries: readonly ZipEntry[]): Promise<Sheets> {
+/** The part of a large workbook that a source needs. */
+export interface SheetSelection {
+  readonly sheets: readonly string[];
+  readonly firstColumns?: number;
+  /** Other sheets are not read. */
+  readonly isExclusive?: boolean;
+}
+
+/** The sheets of a workbook whose archive has these entries. */
+export async function readSheets(bytes: Buffer, entries: readonly ZipEntry[], selection?: SheetSelection): Promise<Sheets> {
   const sheets = new Map<string, Cell[][]>();
   let size = 0;
   try {
     for await (const { name, rows } of readWorkbook(bytes, entries)) {
+      const isSelected = selection?.sheets.includes(name) === true;
+      if (!isSelected && selection?.isExclusive === true) continue;
       const held: Cell[][] = [];
       sheets.set(name, held);
       for await (const row of rows) {
-        const cells = row.map(cellOf);
+        const cells = (isSelected ? row.slice(0, selection.firstColumns) : row).map(cellOf);
         size += cells.reduce<number>((sum, cell) => sum + bytesOf(cell), ROW_BYTES);
         if (size > MOST_BYTES) throw tooLarge('the workbook holds more than an indicator table may');
         held.push(cells);
