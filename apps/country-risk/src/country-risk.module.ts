@@ -11,6 +11,7 @@ import { ErasureModule } from './erasure/erasure.module.js';
 import { ImpactModule } from './impact/impact.module.js';
 import { IndicatorModule } from './indicator/indicator.module.js';
 import { ReReviewModule } from './re-review/re-review.module.js';
+import { ReadinessModule } from './readiness/readiness.module.js';
 import { ReviewModule } from './review/review.module.js';
 import { RulebookModule } from './rulebook/rulebook.module.js';
 import { WaysModule } from './ways/ways.module.js';
@@ -39,6 +40,7 @@ export class CountryRiskModule {
         CountryModule,
         IndicatorModule,
         CountryEventModule,
+        ReadinessModule,
         ReviewModule,
         WaysModule,
         WhatIfModule,

@@ -81,10 +81,10 @@ export class RunningService {
   private db!: pg.Client;
   private broker!: Awaited<ReturnType<typeof connect>>;
 
-  static async start(): Promise<RunningService> {
+  static async start(settings: Readonly<Record<string, string>> = {}): Promise<RunningService> {
     const service = new RunningService();
     [service.database, service.vhost, service.issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
-    await service.run();
+    await service.run(undefined, settings);
     service.db = new SharedClient({ connectionString: service.database.superUrl });
     await service.db.connect();
     service.broker = await connect(service.vhost.url, { noDelay: true });

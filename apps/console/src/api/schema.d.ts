@@ -7105,6 +7105,96 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/readiness": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReadinessView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/readiness/checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["DestinationChecksDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RecordedChecksView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns": {
         parameters: {
             query?: never;
@@ -14256,6 +14346,14 @@ export interface components {
             /** @enum {string} */
             state: "open" | "answered" | "accepted" | "honoured" | "lapsed";
         };
+        AwaitedFromAnalystView: {
+            /** @description Checks that are missing or expired */
+            checks: ("conflict" | "disasters" | "unhcrPosition" | "suspensionOrders" | "treaties")[];
+            /** @description Dimensions without a current figure */
+            dimensions: string[];
+            /** @description Flags that an analyst has to verify */
+            reports: ("crisisEvent" | "regionAffected" | "nonReturnAdvisory" | "returnsSuspended")[];
+        };
         BarredPartnerDto: {
             /** Format: uuid */
             partnerId: string;
@@ -14414,6 +14512,23 @@ export interface components {
             sent: number;
             /** @description Given up in the last seven days */
             failed: number;
+        };
+        CheckStatusView: {
+            /** @enum {string} */
+            check: "conflict" | "disasters" | "unhcrPosition" | "suspensionOrders" | "treaties";
+            /**
+             * @description `expiring`: within 14 days
+             * @enum {string}
+             */
+            status: "missing" | "expired" | "expiring" | "current";
+            /** Format: date */
+            checkedOn: string | null;
+            /**
+             * Format: date
+             * @description First day on which it no longer counts
+             */
+            staleOn: string | null;
+            source: string | null;
         };
         CheckpointPage: {
             keys: string[];
@@ -14682,6 +14797,8 @@ export interface components {
             regionOverrides: components["schemas"]["RegionJudgementView"][];
             /** @description Notes against the country or a region, until a later one on just that answers them */
             regionWarnings: components["schemas"]["RegionWarningView"][];
+            /** @description What reviews of returns to this place need from an analyst */
+            awaitingAnalyst: components["schemas"]["AwaitedFromAnalystView"];
             /** @description For analysts and monitors. Of the whole country and of whole quarters; no level counts it */
             incidents?: components["schemas"]["IncidentsView"];
         };
@@ -14886,6 +15003,42 @@ export interface components {
             /** Format: date */
             until: string;
         };
+        DestinationChecksDto: {
+            /**
+             * @example [
+             *       "MD"
+             *     ]
+             */
+            countries: string[];
+            conflict?: components["schemas"]["EventCheckDto"];
+            disasters?: components["schemas"]["EventCheckDto"];
+            unhcrPosition?: components["schemas"]["EventCheckDto"];
+            suspensionOrders?: components["schemas"]["EventCheckDto"];
+            treaties?: components["schemas"]["TreatyCheckDto"];
+        };
+        DestinationReadinessView: {
+            /** @example MD */
+            country: string;
+            /** @enum {string} */
+            level: "low" | "moderate" | "high" | "extreme" | "unknown";
+            /**
+             * @description Whether the data is complete, not whether the destination is safe
+             * @enum {string}
+             */
+            status: "incomplete" | "expiring" | "complete";
+            /** @description Open returns to the country, rounded up to fives */
+            openReturns: number;
+            /** @description Open returns that pass through it, rounded up to fives */
+            transitReturns: number;
+            checks: components["schemas"]["CheckStatusView"][];
+            /** @description Result of the last treaty check */
+            missingTreaties: number | null;
+            /** @description Dimensions whose figures are missing, expired or about to expire */
+            dimensions: components["schemas"]["DimensionGapView"][];
+            /** @description Flags that an analyst has to verify */
+            reports: ("crisisEvent" | "regionAffected" | "nonReturnAdvisory" | "returnsSuspended")[];
+            events: components["schemas"]["EventInForceView"][];
+        };
         DestinationStatisticsDto: {
             country: string;
             served: components["schemas"]["ShareDto"];
@@ -14896,6 +15049,17 @@ export interface components {
         DestinationStatisticsList: {
             quarter: string;
             items: components["schemas"]["DestinationStatisticsDto"][];
+        };
+        DimensionGapView: {
+            /** @example D3 */
+            code: string;
+            /** @enum {string} */
+            status: "missing" | "expired" | "expiring" | "current";
+            /**
+             * Format: date
+             * @description First day without a current figure
+             */
+            staleOn: string | null;
         };
         DimensionView: {
             /** @example D1 */
@@ -15168,6 +15332,15 @@ export interface components {
             /** Format: date-time */
             confirmedAt: string | null;
         };
+        EventCheckDto: {
+            /** @description Address or document that was consulted */
+            source: string;
+            /**
+             * @description `none`: nothing beyond the events on record, which stay in force. The others enter a country-wide event from today
+             * @enum {string}
+             */
+            finding: "none" | "unverified" | "confirmed";
+        };
         EventDifferenceView: {
             country: string;
             flag: string;
@@ -15188,6 +15361,16 @@ export interface components {
             since: string | null;
             /** @description Entry that ends with it: unless unknown becomes yes, only when a second analyst ends it too */
             ends: string | null;
+        };
+        EventInForceView: {
+            /** @enum {string} */
+            flag: "crisisEvent" | "regionAffected" | "nonReturnAdvisory" | "returnsSuspended";
+            /**
+             * @description `unknown`: reported, not verified
+             * @enum {string}
+             */
+            value: "yes" | "unknown";
+            source: string;
         };
         EvidenceBody: {
             /** @enum {string} */
@@ -16750,6 +16933,12 @@ export interface components {
         ReadRowsView: {
             items: components["schemas"]["ReadRowView"][];
         };
+        ReadinessView: {
+            /** Format: date */
+            asOf: string;
+            /** @description Every country; those with open returns first, then by urgency */
+            destinations: components["schemas"]["DestinationReadinessView"][];
+        };
         ReasonView: {
             /** @example maybe(threatsReceived) */
             expression: string;
@@ -16828,6 +17017,13 @@ export interface components {
             reasons: string;
             /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
             readMarks?: string[];
+        };
+        RecordedChecksView: {
+            entryId: string;
+            /** @description Countries whose profile has a new version */
+            changedCountries: string[];
+            /** @description Events that the findings entered */
+            eventIds: string[];
         };
         RecordedEvidenceDto: {
             /** Format: uuid */
@@ -17848,6 +18044,14 @@ export interface components {
             earliest: string;
             /** Format: date */
             latest: string;
+        };
+        TreatyCheckDto: {
+            /** @description Address or document that was consulted */
+            source: string;
+            /** @description Treaties to which the State is not a party; empty: party to all six */
+            notPartyTo: ("palermo-protocol" | "iccpr" | "cat" | "crc" | "cedaw" | "refugee-convention")[];
+            /** @description The number of missing treaties in use, as text: needed to lower one that was recorded today */
+            valueSeen?: string;
         };
         TurnView: {
             /** @enum {string} */

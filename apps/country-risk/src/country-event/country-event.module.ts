@@ -15,6 +15,6 @@ import { ReportedEventService } from './reported-event.service.js';
   imports: [CountryModule, EventAlertsModule, ReviewModule, RulebookModule],
   controllers: [CountryEventController, RegionNoteController, DepartureConsumer],
   providers: [CountryEventService, EndedEventsWorker, RegionNoteService, ReportedEventService],
-  exports: [EventAlertsModule, ReportedEventService],
+  exports: [CountryEventService, EventAlertsModule, ReportedEventService],
 })
 export class CountryEventModule {}

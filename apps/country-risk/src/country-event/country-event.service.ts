@@ -29,6 +29,14 @@ import { EventAlerts } from './event-alerts.service.js';
 
 const PAGE = 500;
 
+export interface Warning {
+  readonly country: string;
+  readonly flag: 'crisisEvent' | 'nonReturnAdvisory' | 'returnsSuspended';
+  /** unknown: reported, not verified. */
+  readonly value: 'yes' | 'unknown';
+  readonly source: string;
+}
+
 /** What happens between editions: conflict, disaster, advisories, suspensions. */
 @Injectable()
 export class CountryEventService {
@@ -88,6 +96,21 @@ export class CountryEventService {
       const entry = { region, flag, value, source, from, until, recordedAt: at.toISOString() };
       return { eventId, stands, affectedReturns, ...timingOf(entry, destination, dayOf(at)) };
     });
+  }
+
+  /** Enters country-wide warnings that begin today and raises their alerts. Run it as the write of a profile change. */
+  async warn(tx: Tx, caller: Caller, warnings: readonly Warning[]): Promise<string[]> {
+    if (warnings.length === 0) return [];
+    const at = this.clock.now();
+    const events = warnings.map((warning) => ({ ...warning, eventId: newId(), region: null, from: dayOf(at), until: null }));
+    for (const event of events) await insertFlag(tx, event, caller, at);
+    await recordAudit(
+      tx,
+      events.map(({ country, source: _source, ...detail }) => ({ action: 'country-event.record', caller, subject: country, detail })),
+      at,
+    );
+    await this.alerts.raise(tx, events);
+    return events.map(({ eventId }) => eventId);
   }
 
   /** The second analyst's agreement that a place is spared. It speaks of the crises that were on record when the first said it. */

@@ -3,6 +3,8 @@ import { COUNTRIES, DAY_MS, DESTINATION_LEVELS, IsDay, IsRegionCode } from '@saf
 import type { DestinationLevel, Tri } from '@safeguard/contracts';
 import { IsOptional } from 'class-validator';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
+import { awaitedFromAnalyst, CHECK_NAMES, VERIFIED_FLAGS } from './checks.js';
+import type { AwaitedFromAnalyst, Check, VerifiedFlag } from './checks.js';
 import type { IndicatorValue } from './dimension-level.js';
 import type { LevelChange } from './level-history.js';
 import { aged, wouldLower } from './profile.js';
@@ -94,6 +96,12 @@ export class IncidentsView {
   @ApiProperty({ type: String, nullable: true, example: '2026-Q3', description: 'When the latest of them was first reported' })
   latestQuarter!: string | null;
 }
+class AwaitedFromAnalystView implements AwaitedFromAnalyst {
+  @ApiProperty({ enum: CHECK_NAMES, isArray: true, description: 'Checks that are missing or expired' }) checks!: readonly Check[];
+  @ApiProperty({ type: [String], description: 'Dimensions without a current figure' }) dimensions!: readonly string[];
+  @ApiProperty({ enum: VERIFIED_FLAGS, isArray: true, description: 'Flags that an analyst has to verify' })
+  reports!: readonly VerifiedFlag[];
+}
 export class CountryView extends CountryListItem {
   @ApiProperty({ type: String, nullable: true }) region!: string | null;
   @ApiProperty({ format: 'date' }) asOf!: string;
@@ -111,6 +119,8 @@ export class CountryView extends CountryListItem {
     description: 'Notes against the country or a region, until a later one on just that answers them',
   })
   regionWarnings!: RegionWarningView[];
+  @ApiProperty({ type: AwaitedFromAnalystView, description: 'What reviews of returns to this place need from an analyst' })
+  awaitingAnalyst!: AwaitedFromAnalystView;
   @ApiProperty({
     type: IncidentsView,
     required: false,
@@ -169,5 +179,6 @@ export function countryView(
     flagEntries: snapshot.flags.map((entry) => aged(entry, rules)).map(({ recordedAt: _recordedAt, ...entry }) => entry),
     regionOverrides: (snapshot.overrides ?? []).filter((one) => one.effect === 'raise' || wouldLower(snapshot, one, rules, asked.today)),
     regionWarnings: [...(reading.warnings ?? [])],
+    awaitingAnalyst: awaitedFromAnalyst(reading),
   };
 }

@@ -1,18 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import type { AccessContext } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { dayOf, isCountryCode } from '@safeguard/contracts';
 import { isWorseValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { UNKNOWN_DESTINATION } from '../country/profile.js';
+import type { ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
+import type { DestinationRules } from '../rulebook/rulebook-content.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { expectedOf, isCounted, readValue } from './indicator-value.js';
 import type { EnteredView, IndicatorEntryDto } from './indicator-entry.dto.js';
 import { loweredLevels } from './lowered-levels.js';
 import { A_COUNT, isCount } from './source/cell.js';
+
+export type CountryEntry = Readonly<IndicatorEntryDto> & { readonly country: string };
 
 /** Values entered one by one, each with its source. */
 @Injectable()
@@ -27,52 +31,57 @@ export class IndicatorEntryService {
 
   async enter(caller: AccessContext, country: string, entry: IndicatorEntryDto): Promise<EnteredView> {
     if (!isCountryCode(country)) throw new Problem('not-found', 404, 'There is no country with this ISO 3166-1 alpha-2 code.');
-    const at = this.clock.now();
     return this.transactions.answer(caller, async (tx) => {
-      const { destination } = (await this.rulebooks.inForce(tx)).content;
-      const rule = destination.dimensions.flatMap(({ indicators }) => indicators).find(({ code }) => code === entry.indicator);
-      const value = rule === undefined ? null : readValue(rule, entry.value);
-      const problems: { pointer: string; rule: string; detail: string }[] = [];
-      if (rule === undefined) problems.push({ pointer: '#/indicator', rule: 'indicator', detail: 'is no indicator of the rulebook' });
-      else if (isCounted(rule) && !isCount(entry.value)) problems.push({ pointer: '#/value', rule: 'count', detail: `must be ${A_COUNT}` });
-      else if (value === null) problems.push({ pointer: '#/value', rule: 'value', detail: `must be ${expectedOf(rule)}` });
-      if (entry.referenceEnd > dayOf(at)) problems.push({ pointer: '#/referenceEnd', rule: 'day', detail: 'must not be in the future' });
-      if (rule === undefined || value === null || problems.length > 0) throw new FieldProblems(problems);
       const entryId = newId();
-      const { indicator, publisher, edition, referencePeriod, referenceEnd, licence, source } = entry;
-      const origin = { indicator, region: null, publisher, edition, referencePeriod, referenceEnd, licence, source };
-      const row = {
-        ...origin,
-        country,
-        value,
-        unit: rule.unit,
-        direction: rule.direction,
-        importId: entryId,
-        checksum: digestOf(canonicalJson({ ...origin, country, value })),
-      };
-      const changed = await this.changes.change(tx, [country], { cause: 'entry', by: caller }, async () => {
-        const profile = (await this.profiles.current(tx, [country])).get(country) ?? UNKNOWN_DESTINATION;
-        const inUse = profile.indicators.find(
-          (one) => one.indicator === indicator && one.region === null && one.referenceEnd === referenceEnd,
-        );
-        // The same rate once more lowers a level too, where its count was corrected since.
-        const reassures =
-          inUse !== undefined &&
-          (isWorseValue(rule, inUse.value, value) || loweredLevels(profile, [row], destination, dayOf(at)).length > 0);
-        if (reassures && entry.valueSeen !== String(inUse.value))
-          throw new Problem(
-            'revision-changed',
-            412,
-            `This period reads worse now: look at the country, and send the value in use, ${String(inUse.value)}, as valueSeen.`,
-          );
-        await this.changes.addIndicators(tx, [row], caller);
-      });
-      await recordAudit(
-        tx,
-        { action: 'indicator.enter', caller, subject: country, detail: { entryId, indicator, value, referenceEnd } },
-        at,
+      const changed = await this.changes.change(tx, [country], { cause: 'entry', by: caller }, () =>
+        this.write(tx, caller, entryId, [{ ...entry, country }]),
       );
       return { entryId, changed: changed.length > 0 };
     });
   }
+
+  /** Checks and stores entries under one id. Run it as the write of a profile change that covers their countries. */
+  async write(tx: Tx, caller: AccessContext, entryId: string, entries: readonly CountryEntry[]): Promise<void> {
+    const at = this.clock.now();
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    const profiles = await this.profiles.current(tx, [...new Set(entries.map(({ country }) => country))]);
+    const rows = entries.map((entry) =>
+      checkedRow(entry, entryId, profiles.get(entry.country) ?? UNKNOWN_DESTINATION, destination, dayOf(at)),
+    );
+    await this.changes.addIndicators(tx, rows, caller);
+    await recordAudit(
+      tx,
+      rows.map(({ country, indicator, value, referenceEnd }) => ({
+        ...{ action: 'indicator.enter', caller, subject: country },
+        detail: { entryId, indicator, value, referenceEnd },
+      })),
+      at,
+    );
+  }
+}
+
+/** 422 for a value that its indicator cannot have; 412 for one that would replace a worse one of the same period unseen. */
+function checkedRow(entry: CountryEntry, entryId: string, profile: ProfileSnapshot, rules: DestinationRules, today: string) {
+  const rule = rules.dimensions.flatMap(({ indicators }) => indicators).find(({ code }) => code === entry.indicator);
+  const value = rule === undefined ? null : readValue(rule, entry.value);
+  const problems: { pointer: string; rule: string; detail: string }[] = [];
+  if (rule === undefined) problems.push({ pointer: '#/indicator', rule: 'indicator', detail: 'is no indicator of the rulebook' });
+  else if (isCounted(rule) && !isCount(entry.value)) problems.push({ pointer: '#/value', rule: 'count', detail: `must be ${A_COUNT}` });
+  else if (value === null) problems.push({ pointer: '#/value', rule: 'value', detail: `must be ${expectedOf(rule)}` });
+  if (entry.referenceEnd > today) problems.push({ pointer: '#/referenceEnd', rule: 'day', detail: 'must not be in the future' });
+  if (rule === undefined || value === null || problems.length > 0) throw new FieldProblems(problems);
+  const { country, indicator, publisher, edition, referencePeriod, referenceEnd, licence, source } = entry;
+  const stated = { indicator, region: null, publisher, edition, referencePeriod, referenceEnd, licence, source, country, value };
+  const row = { ...stated, unit: rule.unit, direction: rule.direction, importId: entryId, checksum: digestOf(canonicalJson(stated)) };
+  const inUse = profile.indicators.find((one) => one.indicator === indicator && one.region === null && one.referenceEnd === referenceEnd);
+  // The same rate once more lowers a level too, where its count was corrected since.
+  const reassures =
+    inUse !== undefined && (isWorseValue(rule, inUse.value, value) || loweredLevels(profile, [row], rules, today).length > 0);
+  if (reassures && entry.valueSeen !== String(inUse.value))
+    throw new Problem(
+      'revision-changed',
+      412,
+      `This period reads worse now: look at ${country}, and send the value in use, ${String(inUse.value)}, as valueSeen.`,
+    );
+  return row;
 }

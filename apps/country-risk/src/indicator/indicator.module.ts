@@ -28,5 +28,6 @@ import { SourcesService } from './sources.service.js';
     IndicatorWatchService,
     IndicatorWatchWorker,
   ],
+  exports: [IndicatorEntryService],
 })
 export class IndicatorModule {}

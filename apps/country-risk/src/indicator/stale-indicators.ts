@@ -4,7 +4,7 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
 
 /** Somebody has to look again by hand, country by country: there must be time for it before approvals fall. */
-const ANNOUNCED_DAYS = 14;
+export const ANNOUNCED_DAYS = 14;
 
 /** What is known of a whole country and still counts on this day. */
 const currentIn = (profile: ProfileSnapshot | undefined, rules: DestinationRules, day: string): ReadonlySet<string> =>

@@ -51,6 +51,7 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/rulebook', to: 'country-risk' },
   { path: '/api/countries', to: 'country-risk' },
   { path: '/api/country-events', to: 'country-risk' },
+  { path: '/api/readiness', to: 'country-risk' },
   { path: '/api/indicator-imports', to: 'country-risk', ...FILE },
   { path: '/api/partners', to: 'reintegration-partner' },
   { path: '/api/partners/imports', to: 'reintegration-partner', limitBytes: 16 * MEGABYTE, answerWithinMs: 60_000 },

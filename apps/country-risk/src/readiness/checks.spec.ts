@@ -1,0 +1,116 @@
+import type { RiskReviewCompleted } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
+import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
+import type { ReadinessView } from './readiness.dto.js';
+
+let service: RunningService;
+beforeAll(async () => {
+  service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false' });
+}, 60_000);
+afterAll(() => service.stop());
+
+const NOTHING = { finding: 'none', source: 'https://example.org/checked' };
+const ALL_CLEAR = {
+  ...{ conflict: NOTHING, disasters: NOTHING, unhcrPosition: NOTHING, suspensionOrders: NOTHING },
+  treaties: { notPartyTo: [], source: 'https://treaties.un.org/' },
+};
+const record = (countries: string[], checks: object = ALL_CLEAR) => service.enter('/api/readiness/checks', { countries, ...checks });
+const readiness = async () => ((await service.read('ana.analyst', '/api/readiness')).body as ReadinessView).destinations;
+const readinessOf = async (code: string) => (await readiness()).find(({ country }) => country === code)!;
+const statusesOf = async (code: string) => (await readinessOf(code)).checks.map(({ status }) => status);
+const awaited = async (code: string) =>
+  ((await service.read('olga.officer', `/api/countries/${code}`)).body as { awaitingAnalyst: object }).awaitingAnalyst;
+const openOf = ({ safeguards }: RiskReviewCompleted) => safeguards.filter(({ status }) => status === 'open').map(({ code }) => code);
+const TO_MOLDOVA = { destinationCountry: 'MD', destinationRegion: 'MD-CU' };
+
+test('lists destination and transit countries with open returns first, counted in fives; one form completes them', async () => {
+  const file = onRecord(TO_MOLDOVA, { transitCountries: ['RO'] });
+  const [waiting] = await service.submit([file]);
+  expect(openOf(waiting!)).toEqual(expect.arrayContaining(['SG-11', 'SG-14', 'SG-15']));
+  expect((await readiness()).slice(0, 3)).toMatchObject([
+    { country: 'MD', status: 'incomplete', openReturns: 5, transitReturns: 0 },
+    { country: 'RO', status: 'incomplete', openReturns: 0, transitReturns: 5 },
+    { openReturns: 0, transitReturns: 0 },
+  ]);
+  expect(await awaited('MD')).toMatchObject({
+    checks: ['conflict', 'disasters', 'unhcrPosition', 'suspensionOrders', 'treaties'],
+    reports: [],
+  });
+
+  expect((await record(['RO', 'MD'])).body).toMatchObject({ changedCountries: ['MD', 'RO'], eventIds: [] });
+  const again = await service.reviewOf(file.caseRef, ({ version }) => version === 2);
+  expect(openOf(again).filter((code) => code >= 'SG-11' && code <= 'SG-14')).toEqual([]);
+  expect(await awaited('MD')).toMatchObject({ checks: [], reports: [] });
+  const moldova = await readinessOf('MD');
+  expect(moldova).toMatchObject({ missingTreaties: 0 });
+  expect(moldova.checks[0]).toEqual({
+    check: 'conflict',
+    status: 'current',
+    checkedOn: TODAY,
+    staleOn: '2027-01-21',
+    source: NOTHING.source,
+  });
+});
+
+test('a finding enters an event and raises its alert; a later check that finds nothing does not end it', async () => {
+  const alerts = await service.alerts();
+  const file = onRecord({ destinationCountry: 'AL', destinationRegion: 'AL-11' });
+  await service.submit([file]);
+  const findings = {
+    suspensionOrders: { finding: 'confirmed', source: 'Court order 12/26' },
+    disasters: { finding: 'unverified', source: 'Press report of floods' },
+  };
+  expect((await record(['AL'], { ...ALL_CLEAR, ...findings })).body).toMatchObject({ eventIds: { length: 2 } });
+  await until(() => Promise.resolve(alerts.find(({ code, country }) => code === 'AL-08' && country === 'AL')));
+  expect((await record(['AL'])).status).toBe(201);
+  await service.settled();
+  expect(openOf(await service.reviewOf(file.caseRef, ({ version }) => version === 2))).toEqual(expect.arrayContaining(['SG-11', 'SG-14']));
+  expect(await awaited('AL')).toMatchObject({ checks: [], reports: ['crisisEvent'] });
+  expect((await readinessOf('AL')).events).toEqual([
+    { flag: 'crisisEvent', value: 'unknown', source: 'Press report of floods' },
+    { flag: 'returnsSuspended', value: 'yes', source: 'Court order 12/26' },
+  ]);
+});
+
+test('leaves unanswered checks missing', async () => {
+  expect((await record(['AM'], { conflict: NOTHING, disasters: null })).status).toBe(201);
+  expect(await statusesOf('AM')).toEqual(['current', 'missing', 'missing', 'missing', 'missing']);
+});
+
+test.each([
+  ['no answer', { countries: ['KE'] }, '#'],
+  ['no finding', { countries: ['KE'], conflict: { source: 'ACLED' } }, '#/conflict/finding'],
+  ['a blank source', { countries: ['KE'], conflict: { finding: 'none', source: '    ' } }, '#/conflict/source'],
+  ['no treaty answer', { countries: ['KE'], treaties: { source: 'UNTC' } }, '#/treaties/notPartyTo'],
+  ['a list for an answer', { countries: ['KE'], conflict: [] }, '#/conflict'],
+  ['an unknown country', { countries: ['KE', 'XX'], conflict: NOTHING }, '#/countries'],
+])('refuses a form with %s and records nothing', async (_name, form, pointer) => {
+  const { status, body } = await service.enter('/api/readiness/checks', form);
+  expect(status).toBe(422);
+  expect(body).toMatchObject({ errors: expect.arrayContaining([expect.objectContaining({ pointer })]) as unknown });
+  expect(await statusesOf('KE')).toEqual(Array.from({ length: 5 }, () => 'missing'));
+});
+
+test('replaces a worse treaty check of the same day only if the analyst has seen it, and otherwise records nothing', async () => {
+  await record(['VN'], { treaties: { notPartyTo: ['refugee-convention'], source: 'UN Treaty Collection' } });
+  expect((await record(['TH', 'VN'])).status).toBe(412);
+  expect(await statusesOf('TH')).not.toContain('current');
+  expect((await record(['VN'], { treaties: { ...ALL_CLEAR.treaties, valueSeen: '1' } })).status).toBe(201);
+  expect(await readinessOf('VN')).toMatchObject({ missingTreaties: 0 });
+});
+
+test('is for analysts only', async () => {
+  expect((await service.read('olga.officer', '/api/readiness')).status).toBe(403);
+  expect((await service.enter('/api/readiness/checks', { countries: ['KE'], ...ALL_CLEAR }, 'olga.officer')).status).toBe(403);
+});
+
+test('shows a check as expiring for its last two weeks, then as expired', async () => {
+  await record(['GE']);
+  service.clock.advance({ days: 47 });
+  expect(await statusesOf('GE')).toEqual(['current', 'current', 'current', 'current', 'current']);
+  service.clock.advance({ days: 1 });
+  expect(await statusesOf('GE')).toEqual(['expiring', 'expiring', 'current', 'current', 'current']);
+  service.clock.advance({ days: 14 });
+  expect(await statusesOf('GE')).toEqual(['expired', 'expired', 'current', 'current', 'current']);
+  expect(await awaited('GE')).toMatchObject({ checks: ['conflict', 'disasters'] });
+});

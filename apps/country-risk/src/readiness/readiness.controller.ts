@@ -1,0 +1,37 @@
+import { Body, Controller, Get, Post } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems } from '@safeguard/platform';
+import { DestinationChecksDto, RecordedChecksView } from './checks.dto.js';
+import { ChecksService } from './checks.service.js';
+import { ReadinessView } from './readiness.dto.js';
+import { ReadinessService } from './readiness.service.js';
+
+@ApiTags('readiness')
+@Controller('api/readiness')
+export class ReadinessController {
+  constructor(
+    private readonly readiness: ReadinessService,
+    private readonly checks: ChecksService,
+  ) {}
+
+  /** What is missing or about to expire for each destination. */
+  @Get()
+  @Allows('indicator.import')
+  @ApiOkResponse({ type: ReadinessView })
+  read(): Promise<ReadinessView> {
+    return this.readiness.read();
+  }
+
+  /** Records checks for one or many destinations, all or nothing. Open returns that they affect are reviewed again. */
+  @Post('checks')
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiCreatedResponse({ type: RecordedChecksView })
+  @ApiProblems('invalid-fields', 'revision-changed')
+  recordChecks(@CurrentCaller() caller: Caller, @Body() form: DestinationChecksDto): Promise<RecordedChecksView> {
+    return this.checks.record(caller, form);
+  }
+}

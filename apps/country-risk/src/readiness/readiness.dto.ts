@@ -1,0 +1,45 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { DESTINATION_LEVELS } from '@safeguard/contracts';
+import type { DestinationLevel, Tri } from '@safeguard/contracts';
+import { CHECK_NAMES, VERIFIED_FLAGS } from '../country/checks.js';
+import type { Check, VerifiedFlag } from '../country/checks.js';
+import { FRESHNESS, READINESS } from './destination-readiness.js';
+import type { CheckStatus, DestinationReadiness, DimensionGap, Freshness, Readiness } from './destination-readiness.js';
+
+class CheckStatusView implements CheckStatus {
+  @ApiProperty({ enum: CHECK_NAMES }) check!: Check;
+  @ApiProperty({ enum: FRESHNESS, description: '`expiring`: within 14 days' }) status!: Freshness;
+  @ApiProperty({ type: String, format: 'date', nullable: true }) checkedOn!: string | null;
+  @ApiProperty({ type: String, format: 'date', nullable: true, description: 'First day on which it no longer counts' })
+  staleOn!: string | null;
+  @ApiProperty({ type: String, nullable: true }) source!: string | null;
+}
+class DimensionGapView implements DimensionGap {
+  @ApiProperty({ example: 'D3' }) code!: string;
+  @ApiProperty({ enum: FRESHNESS }) status!: Freshness;
+  @ApiProperty({ type: String, format: 'date', nullable: true, description: 'First day without a current figure' }) staleOn!: string | null;
+}
+class EventInForceView {
+  @ApiProperty({ enum: VERIFIED_FLAGS }) flag!: string;
+  @ApiProperty({ enum: ['yes', 'unknown'], description: '`unknown`: reported, not verified' }) value!: Tri;
+  @ApiProperty() source!: string;
+}
+class DestinationReadinessView implements DestinationReadiness {
+  @ApiProperty({ example: 'MD' }) country!: string;
+  @ApiProperty({ enum: DESTINATION_LEVELS }) level!: DestinationLevel;
+  @ApiProperty({ enum: READINESS, description: 'Whether the data is complete, not whether the destination is safe' }) status!: Readiness;
+  @ApiProperty({ description: 'Open returns to the country, rounded up to fives' }) openReturns!: number;
+  @ApiProperty({ description: 'Open returns that pass through it, rounded up to fives' }) transitReturns!: number;
+  @ApiProperty({ type: [CheckStatusView] }) checks!: readonly CheckStatusView[];
+  @ApiProperty({ type: Number, nullable: true, description: 'Result of the last treaty check' }) missingTreaties!: number | null;
+  @ApiProperty({ type: [DimensionGapView], description: 'Dimensions whose figures are missing, expired or about to expire' })
+  dimensions!: readonly DimensionGapView[];
+  @ApiProperty({ enum: VERIFIED_FLAGS, isArray: true, description: 'Flags that an analyst has to verify' })
+  reports!: readonly VerifiedFlag[];
+  @ApiProperty({ type: [EventInForceView] }) events!: readonly EventInForceView[];
+}
+export class ReadinessView {
+  @ApiProperty({ format: 'date' }) asOf!: string;
+  @ApiProperty({ type: [DestinationReadinessView], description: 'Every country; those with open returns first, then by urgency' })
+  destinations!: readonly DestinationReadinessView[];
+}

@@ -1,0 +1,15 @@
+import { Module } from '@nestjs/common';
+import { CountryModule } from '../country/country.module.js';
+import { CountryEventModule } from '../country-event/country-event.module.js';
+import { IndicatorModule } from '../indicator/indicator.module.js';
+import { RulebookModule } from '../rulebook/rulebook.module.js';
+import { ChecksService } from './checks.service.js';
+import { ReadinessController } from './readiness.controller.js';
+import { ReadinessService } from './readiness.service.js';
+
+@Module({
+  imports: [CountryModule, CountryEventModule, IndicatorModule, RulebookModule],
+  controllers: [ReadinessController],
+  providers: [ChecksService, ReadinessService],
+})
+export class ReadinessModule {}
