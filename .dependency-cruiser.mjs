@@ -4,10 +4,33 @@ const STORAGE = '\\.(entity|queries)\\.ts$';
 const ROLES =
   'controller|consumer|dto|service|queries|entity|module|config|worker|client|command|filter|interceptor|guard|decorator|importer|registrar|responder|spec|e2e-spec|property\\.spec|job|store|loader';
 
+/** Top-level folders of an application, lowest first. */
+const LAYERS = {
+  console: ['shared', 'countries', 'cases', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
+};
+
+/** A layer imports only itself and the layers below it; every top-level folder is a layer. */
+const layerRules = (app, layers) => [
+  ...layers.slice(0, -1).map((layer, at) => ({
+    name: `${app}-${layer}-imports-downwards`,
+    severity: 'error',
+    from: { path: `^apps/${app}/src/${layer}/` },
+    to: { path: `^apps/${app}/src/(${layers.slice(at + 1).join('|')})/` },
+  })),
+  {
+    name: `${app}-folders-are-layers`,
+    comment: 'Put the folder inside a layer, or add it to LAYERS.',
+    severity: 'error',
+    from: {},
+    to: { path: `^apps/${app}/src/(?!(${layers.join('|')}|database)/)[^/]+/` },
+  },
+];
+
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
   forbidden: [
     { name: 'no-cycle', severity: 'error', from: {}, to: { circular: true } },
+    ...Object.entries(LAYERS).flatMap(([app, layers]) => layerRules(app, layers)),
     {
       name: 'domain-is-pure',
       comment: 'A file of an app without a role suffix is domain: data in, data out.',

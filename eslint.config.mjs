@@ -23,7 +23,7 @@ const IN_CATALOGUES = [
  * for everything, and all others, where they take seconds. Tests are read there alone; `npm test` takes no test that does not run.
  */
 export default tseslint.config(
-  { ignores: ['dist/', 'node_modules/', '.data/', '.cache/', 'coverage/', 'apps/console/src/api/schema.d.ts'] },
+  { ignores: ['dist/', 'node_modules/', '.data/', '.cache/', 'coverage/', 'apps/console/src/shared/api/schema.d.ts'] },
   { ignores: ['**/*.spec.ts', '**/*.e2e-spec.ts', 'test/', 'apps/*/test/', 'libs/*/test/', 'deploy/'] },
   {
     files: ['apps/**/*.ts', 'libs/**/*.ts'],

@@ -1,7 +1,7 @@
 /** Types of the public API for the client, from docs/openapi.json. */
 import openapi, { astToString } from 'openapi-typescript';
 
-/** Sent by the client itself (`src/api/client.ts`), or by the gateway for whoever is signed in. */
+/** Sent by the client itself (`src/shared/api/client.ts`), or by the gateway for whoever is signed in. */
 const BY_THE_CLIENT = new Set(['Idempotency-Key', 'X-CSRF-Token', 'Last-Event-ID', 'authorization']);
 
 /** Calls are found by their address: names, some of which several services give, are left out. */

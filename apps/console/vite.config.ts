@@ -5,7 +5,7 @@ import { menu } from './menu.plugin.js';
 
 const STYLES = /\n\s*<link rel="stylesheet"[^>]*>/g;
 /** What the page's own script asks for as soon as it runs, and who is signed in. */
-const FRAME = 'src/app/start.tsx';
+const FRAME = 'src/shell/start.tsx';
 
 /** What opens above a page is fetched when something does, and not with it. */
 const OPENS_ABOVE = /floating-ui|\/(ScrollArea|Popover|Portal|FocusTrap|Overlay|ModalBase|Modal)\//;
@@ -17,7 +17,7 @@ const OF_FORMS = /\/(Checkbox|InlineInput|InputsGroupFieldset|Fieldset|Textarea)
 const OF_A_CASE = /\/vocabulary\/facts\.ts|\/case\/planned-return\.ts/;
 
 /** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
-const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|keeping)\.ts/;
+const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|encrypted-storage)\.ts/;
 
 /** `WideTable` scrolls by itself. The library's own way, which each of its tables brings along, needs half of what opens above pages. */
 const plainTables: Plugin = {
@@ -85,7 +85,9 @@ export default defineConfig({
               name: 'frame',
               test: (id) =>
                 WITH_FRAME.test(id) ||
-                /\/src\/app\/|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(disclosure|hotkeys|window-event)\//.test(id),
+                /\/src\/(shell|shared\/app)\/|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(disclosure|hotkeys|window-event)\//.test(
+                  id,
+                ),
               minShareCount: 2,
               priority: 3,
             },

@@ -43,5 +43,5 @@ test('every part of the component library that is used has its styles', () => {
   const missing = readdirSync(library)
     .filter((file) => file.endsWith('.layer.css'))
     .filter((file) => classesIn(readFileSync(join(library, file), 'utf8')).some((name) => used.has(name) && !styled.has(name)));
-  expect(missing).toEqual([]); // import them in apps/console/src/app/library.css
+  expect(missing).toEqual([]); // import them in apps/console/src/shell/library.css
 });

@@ -1,14 +1,14 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 
 const CONSOLE = 'apps/console/src';
 const VOCABULARY = 'libs/contracts/src/vocabulary/strings';
 
 /** Folders of strings by what they are called: beside the screens that show them, or where the pages of services find them too. */
 const FOLDERS: ReadonlyMap<string, string> = new Map([
-  ...readdirSync(CONSOLE)
-    .map((name) => [name, join(CONSOLE, name, 'strings')] as const)
-    .filter(([, folder]) => existsSync(folder)),
+  ...readdirSync(CONSOLE, { recursive: true, encoding: 'utf8' })
+    .filter((path) => basename(path) === 'strings')
+    .map((path) => [basename(dirname(path)), join(CONSOLE, path)] as const),
   ...readdirSync(VOCABULARY).map((name) => [name, join(VOCABULARY, name)] as const),
   ['subject-export', 'apps/intake/src/subject-export/strings'],
 ]);

@@ -82,7 +82,7 @@ test('so is a name, a date of birth or a text that cannot be taken, and why a pa
 });
 
 test('so is what the registration of a row of a file refuses', async () => {
-  const { keysOf } = (await import(pathToFileURL(resolve('apps/console/src/imports/reason.ts')).href)) as {
+  const { keysOf } = (await import(pathToFileURL(resolve('apps/console/src/cases/imports/reason.ts')).href)) as {
     keysOf: (refused: { rule: string; detail: string }) => string[];
   };
   const said = (rule: string, detail = ''): string | undefined =>
@@ -101,7 +101,7 @@ test('so is what the registration of a row of a file refuses', async () => {
 });
 
 test('and why a file of JSON lines is refused as a whole', async () => {
-  const { meaningOf } = (await import(pathToFileURL(resolve('apps/console/src/refusals/words.ts')).href)) as {
+  const { meaningOf } = (await import(pathToFileURL(resolve('apps/console/src/shared/refusals/words.ts')).href)) as {
     meaningOf: (breach: { rule: string; detail: string }) => string;
   };
   const isUnsaid = (rule: string): boolean => catalogue('refusals', 'en')[`rule.${meaningOf({ rule, detail: '' })}`] === undefined;

@@ -39,23 +39,23 @@ export async function firstLoadOf(role: Role, language: string): Promise<Readonl
     ofConsole<{
       openTo: (roles: readonly Role[], areas: readonly Area[]) => readonly Area[];
       homeOf: (areas: readonly Area[], roles: readonly Role[]) => string;
-    }>('app/area.ts'),
+    }>('shared/app/area.ts'),
   ]);
   const areas = openTo([role], AREAS);
   const home = homeOf(areas, [role]);
   const area = areas.find(({ screens }) => screens[0]?.path === home);
   const [, module = ''] = /import\(['"]([^'"]+)\.js['"]\)/.exec(String(area?.screens[0]?.load)) ?? [];
   if (area === undefined || module === '') throw new Error(`nobody knows where ${role} arrives`);
-  const screen = join('src', area.folder, `${module}.tsx`);
-  const folders = new Set(['app', 'terms', area.folder, screen.split('/')[1]]);
+  const screen = relative('apps/console', join(fileOf(area.folder, language), '../..', `${module}.tsx`));
+  const folders = new Set(['app', 'terms', area.folder, screen.split('/')[2]]);
   const manifest = JSON.parse(readFileSync(join(BUILT, '.vite/manifest.json'), 'utf8')) as Readonly<Record<string, Chunk>>;
   const files = new Set<string>();
   for (const chunk of [
-    ...['index.html', 'src/app/start.tsx', 'src/alerts/notice.tsx', screen],
-    ...(area.guide === true ? ['src/app/guide.tsx'] : []),
-    ...(area.worksOffline === true ? ['src/partner/unsent.tsx'] : []),
-    ...(screen === 'src/world/countries.tsx' ? ['src/world/world-map.tsx'] : []),
-    ...(language === 'sq' ? ['src/app/albanian.ts'] : []),
+    ...['index.html', 'src/shell/start.tsx', 'src/alerts/alerts/notice.tsx', screen],
+    ...(area.guide === true ? ['src/shell/guide.tsx'] : []),
+    ...(area.worksOffline === true ? ['src/partners/partner/unsent.tsx'] : []),
+    ...(screen === 'src/countries/world/countries.tsx' ? ['src/countries/world/world-map.tsx'] : []),
+    ...(language === 'sq' ? ['src/shared/app/albanian.ts'] : []),
     ...[...folders].map((folder) => relative('apps/console', fileOf(String(folder), language))),
   ])
     needed(manifest, chunk, files);

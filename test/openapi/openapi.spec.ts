@@ -15,7 +15,7 @@ import { services } from './services.js';
 
 const FILE = fileURLToPath(new URL('../../docs/openapi.json', import.meta.url));
 
-const CONSOLE_TYPES = fileURLToPath(new URL('../../apps/console/src/api/schema.d.ts', import.meta.url));
+const CONSOLE_TYPES = fileURLToPath(new URL('../../apps/console/src/shared/api/schema.d.ts', import.meta.url));
 
 class Described {}
 

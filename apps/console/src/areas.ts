@@ -1,21 +1,21 @@
-import { ALERTS } from './alerts/area.js';
-import { ANALYST } from './analyst/area.js';
-import type { Area } from './app/area.js';
-import { DIRECTORY } from './directory/area.js';
-import { FUNDING } from './funding/area.js';
-import { IMPORTS } from './imports/area.js';
-import { OFFICER } from './officer/area.js';
-import { OPERATOR } from './operator/area.js';
-import { OVERSIGHT } from './oversight/area.js';
-import { LETTER, REPORT } from './papers/area.js';
-import { PARTNER, PLACES } from './partner/area.js';
-import { PEOPLE } from './people/area.js';
-import { PROTECTION } from './protection/area.js';
-import { RECORD } from './record/area.js';
-import { SAMPLES } from './samples/area.js';
-import { STATISTICS } from './statistics/area.js';
-import { SUSPENSIONS } from './suspensions/area.js';
-import { WORLD } from './world/area.js';
+import { ALERTS } from './alerts/alerts/area.js';
+import { ANALYST } from './countries/analyst/area.js';
+import type { Area } from './shared/app/area.js';
+import { DIRECTORY } from './partners/directory/area.js';
+import { FUNDING } from './partners/funding/area.js';
+import { IMPORTS } from './cases/imports/area.js';
+import { OFFICER } from './cases/officer/area.js';
+import { OPERATOR } from './admin/operator/area.js';
+import { OVERSIGHT } from './cases/oversight/area.js';
+import { LETTER, REPORT } from './cases/papers/area.js';
+import { PARTNER, PLACES } from './partners/partner/area.js';
+import { PEOPLE } from './admin/people/area.js';
+import { PROTECTION } from './compliance/protection/area.js';
+import { RECORD } from './compliance/record/area.js';
+import { SAMPLES } from './cases/samples/area.js';
+import { STATISTICS } from './compliance/statistics/area.js';
+import { SUSPENSIONS } from './compliance/suspensions/area.js';
+import { WORLD } from './countries/world/area.js';
 
 /** People with several roles see the areas of all of them, in this order. */
 export const AREAS: readonly Area[] = [

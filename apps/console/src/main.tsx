@@ -1,6 +1,6 @@
-import './app/library.css';
-import './app/console.css';
-import { fetchAhead } from './app/ahead.js';
+import './shell/library.css';
+import './shell/console.css';
+import { fetchAhead } from './shell/prefetch.js';
 
 const place = document.getElementById('console');
 if (place === null) throw new Error('index.html has no place for the console');
@@ -9,5 +9,5 @@ addEventListener('pageshow', (event) => {
   if (event.persisted) location.reload();
 });
 const ahead = fetchAhead().catch(() => undefined);
-const { start } = await import('./app/start.js');
+const { start } = await import('./shell/start.js');
 await start(place, ahead);

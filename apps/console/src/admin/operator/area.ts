@@ -1,0 +1,15 @@
+import type { Area } from '../../shared/app/area.js';
+
+/** Who keeps the system running and lets partners and people in; sees no case. */
+export const OPERATOR: Area = {
+  folder: 'operator',
+  roles: ['operator'],
+  guide: true,
+  screens: [
+    { path: '/system', menu: 'menu.system', load: () => import('./system/system.js') },
+    { path: '/dead-letters', menu: 'menu.dead-letters', load: () => import('./dead-letters/dead-letters.js') },
+    { path: '/dead-letters/:service/:deadLetterId', load: () => import('./dead-letters/dead-letter.js') },
+    { path: '/partners', menu: 'menu.partners', load: () => import('./partners/partners.js') },
+    { path: '/partners/:id', load: () => import('./partners/partner.js') },
+  ],
+};

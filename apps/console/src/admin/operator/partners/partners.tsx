@@ -1,0 +1,110 @@
+import { Anchor, Badge, Button, Group, List, NativeSelect, Paper, Stack, Text, Title } from '@mantine/core';
+import { lazy, Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api, BY_CURSOR } from '../../../shared/api/client.js';
+import type { components } from '../../../shared/api/schema.js';
+import { comma, useFormat } from '../../../shared/ui/format.js';
+import { Loaded } from '../../../shared/ui/loading.js';
+import { LongList } from '../../../shared/ui/long-list.js';
+import { Page } from '../../../shared/ui/page.js';
+import { useRegionName } from '../../../shared/ui/region-names.js';
+import { NewPartner } from './new-partner.js';
+
+const Undeclared = lazy(() => import('../../../partners/directory/undeclared.js'));
+
+type Partner = components['schemas']['PartnerViewDto'];
+
+const STATUSES = ['invited', 'vetted', 'suspended'] as const;
+
+/** Places that planned returns wait for and where nobody offers support: whom to look for next. */
+function Wanted() {
+  const { t } = useTranslation(['operator', 'terms']);
+  const format = useFormat();
+  const regionName = useRegionName();
+  const { data } = api.useQuery('get', '/api/partners/wanted');
+  if (data === undefined || data.items.length === 0) return null;
+  return (
+    <section aria-labelledby="wanted">
+      <Title order={2} id="wanted" mb="xs">
+        {t('wanted')}
+      </Title>
+      <List>
+        {data.items.map(({ country, region, services, waiting, earliest }) => (
+          <List.Item key={`${country} ${region ?? ''}`}>
+            {format.country(country)}
+            {region !== null && ` (${regionName(region)})`}: {t('wanted.waiting', { count: waiting, when: format.day(earliest) })}{' '}
+            <Text span size="sm" c="dimmed">
+              {services.map((code) => t(`terms:${code}`)).join(comma())}
+            </Text>
+          </List.Item>
+        ))}
+      </List>
+    </section>
+  );
+}
+
+function Row({ partner: { partnerId, name, status = 'invited', obstacles, standsUntil, places } }: { readonly partner: Partner }) {
+  const { t } = useTranslation('operator');
+  const format = useFormat();
+  return (
+    <Paper withBorder p="sm" mb="xs">
+      <Group justify="space-between" align="flex-start">
+        <Stack gap={2}>
+          <Anchor component={Link} href={`/partners/${partnerId}`} fw={600}>
+            {name}
+          </Anchor>
+          <Text size="sm" c="dimmed">
+            {[...new Set(places.map(({ country }) => format.country(country)))].join(comma())}
+          </Text>
+          <Text size="sm">
+            {obstacles.length > 0 && t('partner.open-points', { count: obstacles.length })}
+            {obstacles.length === 0 && standsUntil !== null && t('partner.until', { when: format.day(standsUntil) })}
+          </Text>
+        </Stack>
+        <Badge variant="dot" tt="none" color={obstacles.length === 0 ? 'green' : 'yellow'}>
+          {t(`status.${status}`)}
+        </Badge>
+      </Group>
+    </Paper>
+  );
+}
+
+/** Who may be asked for support, and what is still open of their vetting. */
+export function Screen() {
+  const { t } = useTranslation('operator');
+  const [status, setStatus] = useState<(typeof STATUSES)[number] | ''>('');
+  const [isAdding, setAdding] = useState(false);
+  const query = status === '' ? {} : { status };
+  const partners = api.useInfiniteQuery('get', '/api/partners', { params: { query } }, BY_CURSOR);
+  return (
+    <Page title={t('menu.partners')} actions={!isAdding && <Button onClick={() => setAdding(true)}>{t('partner.add')}</Button>}>
+      {isAdding && <NewPartner onCancel={() => setAdding(false)} />}
+      <Suspense>
+        <Undeclared />
+      </Suspense>
+      <Wanted />
+      <NativeSelect
+        w="fit-content"
+        label={t('status')}
+        value={status}
+        data={[{ value: '', label: t('all') }, ...STATUSES.map((value) => ({ value, label: t(`status.${value}`) }))]}
+        onChange={({ currentTarget }) => setStatus(currentTarget.value as typeof status)}
+      />
+      <Loaded query={partners}>
+        {({ pages }) => (
+          <LongList
+            label={t('menu.partners')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ partnerId }) => partnerId}
+            rowHeight={96}
+            more={partners}
+            empty={t('partners.none')}
+          >
+            {(partner) => <Row partner={partner} />}
+          </LongList>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,160 @@
+import { Badge, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { lazy, Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useMe } from '../../shared/app/person.js';
+import { useAccountName } from '../../cases/history/account.js';
+import { comma, useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { Page } from '../../shared/ui/page.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { ProveIdentity } from '../../shared/ui/prove-identity.js';
+import { SureButton } from '../../shared/ui/confirm-button.js';
+import { InviteForm } from './invite-form.js';
+import { ReleaseForm } from './release-form.js';
+
+const OnePerson = lazy(() => import('../../partners/directory/link-accounts.js'));
+
+type Invitation = components['schemas']['AccountInvitationDto'];
+type Account = components['schemas']['AccountDto'];
+
+interface InvitationProps {
+  readonly invitation: Invitation;
+  readonly invitedBy: string;
+  /** Only a second operator releases one. */
+  readonly mayRelease: boolean;
+}
+
+function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) {
+  const { t } = useTranslation(['people', 'terms']);
+  const format = useFormat();
+  const called = useOrganisations();
+  const { invitationId, organisation, roles, state, expiresAt } = invitation;
+  const params = { path: { invitationId } };
+  const revoke = api.useMutation('post', '/api/invitations/{invitationId}/revocation');
+  const isOpen = state === 'waiting' || state === 'open';
+  return (
+    <Paper withBorder p="sm" mb="xs">
+      <Group justify="space-between" align="flex-start">
+        <Stack gap={2}>
+          <Text fw={600}>
+            {called(organisation)} · {roles.map((role) => t(`terms:who.${role}`)).join(comma())}
+          </Text>
+          <Text size="sm" c="dimmed">
+            {t('invited-by', { who: invitedBy, when: format.time(expiresAt) })}
+          </Text>
+        </Stack>
+        <Badge variant="dot" tt="none">
+          {t(`invitation.${state}`)}
+        </Badge>
+      </Group>
+      {state === 'waiting' && mayRelease && <ReleaseForm invitationId={invitationId} />}
+      {isOpen && (
+        <Group mt="xs">
+          <Button size="xs" variant="default" loading={revoke.isPending} onClick={() => revoke.mutate({ params })}>
+            {t('invitation.revoke')}
+          </Button>
+        </Group>
+      )}
+      {revoke.error !== null && <ProblemNotice error={revoke.error} isWrite />}
+    </Paper>
+  );
+}
+
+function AccountCard({ account, invitedBy }: { readonly account: Account; readonly invitedBy: string | null }) {
+  const { t } = useTranslation(['people', 'terms']);
+  const format = useFormat();
+  const called = useOrganisations();
+  const end = api.useMutation('post', '/api/accounts/{accountId}/end');
+  const { accountId, name, organisation, roles, signedInAt, endedAt } = account;
+  return (
+    <Paper withBorder p="sm" mb="xs">
+      <Group justify="space-between" align="flex-start">
+        <Stack gap={2}>
+          <Text fw={600}>{name}</Text>
+          <Text size="sm" c="dimmed">
+            {called(organisation)} · {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
+          </Text>
+          {invitedBy !== null && <Text size="sm">{t('account.invited-by', { who: invitedBy })}</Text>}
+          <Text size="sm">{signedInAt === null ? t('account.never') : t('account.signed-in', { when: format.time(signedInAt) })}</Text>
+        </Stack>
+        {endedAt === null ? (
+          <SureButton
+            label={t('account.end')}
+            about={name}
+            consequence={t('account.end-sure', { name })}
+            isSending={end.isPending}
+            act={() => end.mutate({ params: { path: { accountId } } })}
+          />
+        ) : (
+          <Text size="sm">{t('account.ended', { when: format.day(endedAt) })}</Text>
+        )}
+      </Group>
+      {end.error !== null && <ProblemNotice error={end.error} isWrite />}
+    </Paper>
+  );
+}
+
+/** People without a directory of their own: who was invited, and who came of it. */
+export function Screen() {
+  const { t } = useTranslation('people');
+  const { roles } = useMe();
+  const invites = (['operator', 'partner-coordinator'] as const).find((role) => roles.includes(role));
+  const invitations = api.useInfiniteQuery('get', '/api/invitations', { params: { query: {} } }, BY_CURSOR);
+  const accounts = api.useInfiniteQuery('get', '/api/accounts', { params: { query: {} } }, BY_CURSOR);
+  const accountName = useAccountName();
+  const known = accounts.data?.pages.flatMap((page) => page.items) ?? [];
+  /** Whoever was invited themselves has a number where others have a name. */
+  const nameOf = (user: string): string => known.find(({ accountId }) => user.endsWith(`|${accountId}`))?.name ?? accountName(user);
+  return (
+    <Page title={t('menu')}>
+      <Text>{t(`explained.${invites ?? 'officer'}`)}</Text>
+      {invites !== undefined && (
+        <>
+          <ProveIdentity />
+          <InviteForm isForColleagues={invites === 'partner-coordinator'} />
+        </>
+      )}
+      <Title order={2}>{t('invitations')}</Title>
+      <Loaded query={invitations}>
+        {({ pages }) => (
+          <LongList
+            label={t('invitations')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ invitationId }) => invitationId}
+            rowHeight={110}
+            more={invitations}
+            empty={t('invitations.none')}
+          >
+            {(invitation) => (
+              <InvitationCard invitation={invitation} invitedBy={nameOf(invitation.invitedBy)} mayRelease={invites === 'operator'} />
+            )}
+          </LongList>
+        )}
+      </Loaded>
+      <Title order={2}>{t('accounts')}</Title>
+      <Loaded query={accounts}>
+        {({ pages }) => (
+          <LongList
+            label={t('accounts')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ accountId }) => accountId}
+            rowHeight={118}
+            more={accounts}
+            empty={t('accounts.none')}
+          >
+            {(account) => <AccountCard account={account} invitedBy={account.invitedBy && nameOf(account.invitedBy)} />}
+          </LongList>
+        )}
+      </Loaded>
+      {invites === 'operator' && (
+        <Suspense>
+          <OnePerson />
+        </Suspense>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,37 @@
+import { openTo } from '../../shared/app/area.js';
+import { AREAS } from '../../areas.js';
+import { ALERTS } from './area.js';
+import { leadsOf } from './alert-links.js';
+
+const caseRef = '01900000-0000-7000-8000-000000000001';
+const NOWHERE = { reasons: [], caseRef: null, country: null };
+const EVENT = { ...NOWHERE, code: 'AL-08' as const, country: 'AL' };
+const DISCLOSED = { ...NOWHERE, code: 'AL-14' as const, caseRef };
+const STALLED = { ...NOWHERE, code: 'AL-23' as const, reasons: ['issuer', 'audit-log'] };
+const REPLAYED = { ...NOWHERE, code: 'AL-23' as const, reasons: ['replay'], caseRef };
+const LOST = { ...NOWHERE, code: 'AL-33' as const, reasons: ['notification', 'arrival-missed'], caseRef };
+
+test.each([
+  ['dpo', DISCLOSED, { case: `/one-person?case=${caseRef}` }],
+  ['dpo', { ...DISCLOSED, code: 'AL-30' }, { case: `/one-person?case=${caseRef}` }],
+  ['monitor', DISCLOSED, { case: `/returns/${caseRef}` }],
+  ['partner-liaison', { ...DISCLOSED, code: 'AL-15' }, { case: `/requests?case=${caseRef}` }],
+  ['analyst', EVENT, { country: '/countries/AL' }],
+  ['analyst', { ...EVENT, code: 'AL-42' }, { country: '/countries/AL' }],
+  ['partner-coordinator', EVENT, {}],
+  ['auditor', STALLED, { record: '/record?log=issuer' }],
+  ['auditor', REPLAYED, { record: '/record?log=country-risk' }],
+  ['operator', STALLED, { system: '/system' }],
+  ['operator', LOST, { 'dead-letters': '/dead-letters?service=notification' }],
+  ['officer', LOST, { case: `/returns/${caseRef}` }],
+] as const)('%s is led to where they act (%#)', (role, alert, leads) => {
+  expect(leadsOf(alert, [role])).toEqual(leads);
+});
+
+test.each(ALERTS.roles)('no alert leads a %s to a screen that they do not have', (role) => {
+  const screens = openTo([role], AREAS).flatMap((area) => area.screens);
+  const isOpen = (address: string): boolean =>
+    screens.some(({ path }) => new RegExp(`^${path.replaceAll(/:\w+/g, '[^/]+')}(\\?|$)`).test(address));
+  const addresses = [EVENT, DISCLOSED, STALLED, REPLAYED, LOST].flatMap((alert) => Object.values(leadsOf(alert, [role])));
+  expect(addresses.filter((address) => !isOpen(address))).toEqual([]);
+});

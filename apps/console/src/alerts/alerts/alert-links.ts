@@ -1,0 +1,37 @@
+import type { components } from '../../shared/api/schema.js';
+import type { Area, Role } from '../../shared/app/area.js';
+import { OFFICER } from '../../cases/officer/area.js';
+import { OPERATOR } from '../../admin/operator/area.js';
+import { OVERSIGHT } from '../../cases/oversight/area.js';
+import { PARTNER } from '../../partners/partner/area.js';
+import { PROTECTION } from '../../compliance/protection/area.js';
+import { RECORD } from '../../compliance/record/area.js';
+import { WORLD } from '../../countries/world/area.js';
+import { particularsOf } from './alert-text.js';
+
+type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'caseRef' | 'country'>;
+
+/** Addresses at which somebody acts on an alert. */
+export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record', string>>;
+
+function addressOfCase(caseRef: string, opens: (area: Area) => boolean): string | undefined {
+  if (opens(OFFICER) || opens(OVERSIGHT)) return `/returns/${caseRef}`;
+  if (opens(PARTNER)) return `/requests?case=${caseRef}`;
+  return opens(PROTECTION) ? `/one-person?case=${caseRef}` : undefined;
+}
+
+/** Only screens that these roles open. */
+export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
+  const { code, caseRef, country } = alert;
+  const opens = (area: Area): boolean => area.roles.some((role) => roles.includes(role));
+  const ofCase = caseRef === null ? undefined : addressOfCase(caseRef, opens);
+  // A review that does not match names no service: reviews are those of country-risk.
+  const service = particularsOf(alert)[0]?.what ?? 'country-risk';
+  return {
+    ...(ofCase !== undefined && { case: ofCase }),
+    ...((code === 'AL-08' || code === 'AL-42') && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
+    ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
+    ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
+    ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),
+  };
+}

@@ -1,0 +1,82 @@
+import { deadlineOf, messageTypesOf, particularsOf, tasksOf, titleOf } from './alert-text.js';
+
+test.each([
+  ['AL-17', ['T-10'], 'T-10'],
+  ['AL-17', ['not-met'], 'not-met'],
+  ['AL-45', ['case-conference'], 'case-conference'],
+  ['AL-45', ['more-support'], 'more-support'],
+  ['AL-17', ['handover-refused'], 'handover-refused'],
+  ['AL-17', ['no-lead-partner'], 'no-lead-partner'],
+  ['AL-18', ['no-lead-partner'], 'AL-18'],
+  ['AL-19', ['not-safe', 'harmed'], 'not-safe'],
+  ['AL-19', ['arrival-concern'], 'arrival-concern'],
+  ['AL-19', ['adverse-follow-up'], 'adverse-follow-up'],
+  ['AL-19', ['arrival-concern', 'somebody-missing'], 'somebody-missing'],
+  ['AL-19', ['two-missed', 'T-12'], 'two-missed'],
+  ['AL-19', [], 'AL-19'],
+  ['AL-23', ['intake', 'audit-log'], 'audit-log'],
+  ['AL-28', ['nobody-told', 'site-changed'], 'nobody-told'],
+  ['AL-16', ['joined-after-departure'], 'joined-after-departure'],
+  ['AL-36', ['without-parent'], 'without-parent'],
+  ['AL-36', ['child-stays'], 'child-stays'],
+  ['AL-36', ['SG-21', 'another-destination'], 'another-destination'],
+] as const)('%s with %j has the title %s', (code, reasons, title) => {
+  expect(titleOf({ code, reasons: [...reasons] })).toBe(title);
+});
+
+test.each([
+  ['AL-19', ['not-safe'], {}],
+  ['AL-15', ['CN-04'], { consent: 'CN-04' }],
+  ['AL-15', ['SG-23'], { consent: 'CN-01' }],
+  ['AL-07', ['SG-23'], {}],
+  ['AL-23', ['issuer', 'audit-log'], { service: 'issuer' }],
+  ['AL-23', ['replay'], {}],
+  ['AL-43', ['intake', 'state'], { service: 'intake' }],
+  ['AL-28', ['nobody-told', 'authority-', 'north'], { organisation: 'authority-north' }],
+  ['AL-28', ['nobody-told'], {}],
+  ['AL-34', ['not-signed-in', '0123456789abcdef'], { account: '0123456789abcdef' }],
+  ['AL-34', ['contacts-removed', 'former'], { whose: 'former' }],
+  ['AL-33', ['intake', 'follow-up-recorded'], { service: 'intake', message: 'follow-up-recorded' }],
+  ['AL-33', [], {}],
+  ['AL-37', ['finding-answered', 'EV-03'], { finding: 'EV-03' }],
+  ['AL-37', ['finding-retracted', 'place-removed', 'EV-17'], { finding: 'EV-17', place: 'removed' }],
+] as const)('%s with %j names %j', (code, reasons, named) => {
+  expect(Object.fromEntries(particularsOf({ code, reasons: [...reasons] }).map(({ about, what }) => [about, what]))).toEqual(named);
+});
+
+test.each([
+  ['partner-coordinator', 'CN-02', ['CN-02']],
+  ['partner-coordinator', 'CN-04', ['CN-04']],
+  ['partner-caseworker', 'CN-05', ['CN-05']],
+  ['partner-coordinator', 'CN-01', []],
+  ['partner-coordinator', 'person-removed', ['person-removed']],
+  ['partner-coordinator', 'contact-changed', ['contact-changed']],
+  ['partner-coordinator', 'handover-over', ['handover-over']],
+  ['partner-liaison', 'CN-04', ['CN-04', 'pass-on']],
+  ['partner-liaison', 'tracing-over', ['tracing-over', 'pass-on']],
+  ['partner-liaison', 'CN-01', ['pass-on']],
+  ['officer', 'CN-04', []],
+] as const)('what a %s has to do when %s is withdrawn: %j', (role, consent, tasks) => {
+  expect(tasksOf({ code: 'AL-15', reasons: [consent] }, [role])).toEqual(tasks);
+});
+
+test('a deadline stands until the alert is closed, and the time to take one on is not said twice', () => {
+  const at = '2027-03-15T09:00:00.000Z';
+  const alert = { code: 'AL-15' as const, reasons: ['CN-04'], state: 'acknowledged' as const, dueAt: at };
+  expect(deadlineOf(alert)).toEqual({ words: 'due.deletion', at });
+  expect(deadlineOf({ ...alert, code: 'AL-11', reasons: ['G-07'] })).toEqual({ words: 'due', at });
+  expect(deadlineOf({ ...alert, state: 'closed' })).toBeUndefined();
+  expect(deadlineOf({ ...alert, dueAt: null })).toBeUndefined();
+  expect(deadlineOf({ ...alert, code: 'AL-08' })).toBeUndefined();
+});
+
+test.each(['follow-up.recorded', 'return.status-changed'])('the message %s is found again from its reason', (type) => {
+  expect(messageTypesOf(type.replaceAll('.', '-'))).toContain(type);
+});
+
+test.each([
+  ['handover-over', ['partner-untold', 'handover-over']],
+  ['CN-01', []],
+])('of %s an officer passes on to a partner that is kept away %j', (reason, tasks) => {
+  expect(tasksOf({ code: 'AL-15', reasons: [reason, 'partner-untold'] }, ['officer'])).toEqual(tasks);
+});

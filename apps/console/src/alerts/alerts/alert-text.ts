@@ -1,0 +1,81 @@
+import type { components } from '../../shared/api/schema.js';
+import type { Role } from '../../shared/app/area.js';
+import { PARTNER } from '../../partners/partner/area.js';
+
+type Alert = components['schemas']['AlertView'];
+type Cause = Pick<Alert, 'code' | 'reasons'>;
+
+/** No consent was withdrawn, and a partner has to delete all the same. */
+const NOT_NEEDED = ['person-removed', 'handover-over'] as const;
+
+/** Reasons that say more than their code. With another code the same reason means something else. */
+const TITLED = {
+  'AL-09': ['promise-in-doubt'],
+  'AL-10': ['site-changed', 'newly-needed'],
+  'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed'],
+  'AL-16': ['joined-after-departure', 'arrived-without-departure'],
+  'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'arrival-contradicted', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
+  'AL-19': ['somebody-missing', 'not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed', 'untraceable'],
+  'AL-23': ['audit-log'],
+  'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
+  'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
+  'AL-34': ['account-changed', 'subscriber-removed', 'contacts-removed'],
+  'AL-36': ['without-parent', 'child-stays', 'another-destination'],
+  'AL-37': ['family-untied', 'family-tied-again', 'refusal-overruled', 'refusal-retracted'],
+  'AL-45': ['case-conference', 'more-support'],
+} as const;
+type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
+
+/** What ends that a partner holds or does something (domain reference 10). */
+const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over', 'contact-changed'] as const;
+/** Their `dueAt` is only the time to take them on, which a card says anyway. */
+const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];
+
+export function titleOf({ code, reasons }: Cause): Title {
+  const titled: Partial<Record<Alert['code'], readonly Title[]>> = TITLED;
+  return titled[code]?.find((reason) => reasons.includes(reason)) ?? code;
+}
+
+/** Which consent, service, message, organisation or kind of paper: by its code. */
+export interface Particular {
+  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place' | 'account' | 'whose';
+  readonly what: string;
+}
+
+export function particularsOf({ code, reasons }: Cause): Particular[] {
+  const of = (about: Particular['about'], what = ''): Particular[] => (what === '' ? [] : [{ about, what }]);
+  const [first, ...rest] = reasons;
+  // SG-23 is the safeguard that the consent to the return itself satisfies.
+  const consent = reasons.includes('SG-23') ? 'CN-01' : reasons.find((reason) => reason.startsWith('CN-'));
+  if (code === 'AL-15') return of('consent', consent);
+  if (code === 'AL-43' || (code === 'AL-23' && rest.includes('audit-log'))) return of('service', first);
+  // An organisation's id may be longer than a reason, and comes in pieces.
+  if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));
+  if (code === 'AL-34') return of(first === 'contacts-removed' ? 'whose' : 'account', rest.join(''));
+  if (code === 'AL-37') {
+    const findings = reasons.filter((reason) => reason.startsWith('EV-')).flatMap((kind) => of('finding', kind));
+    return reasons.includes('place-removed') ? [...findings, ...of('place', 'removed')] : findings;
+  }
+  return code === 'AL-33' ? [...of('service', first), ...of('message', rest[0])] : [];
+}
+
+/** What a partner has to do now that a consent is withdrawn; a liaison speaks for partners who read no alerts, an officer tells those kept away. */
+export function tasksOf({ code, reasons }: Cause, roles: readonly Role[]): ((typeof OF_PARTNERS)[number] | 'pass-on' | 'partner-untold')[] {
+  if (code !== 'AL-15') return [];
+  const own = OF_PARTNERS.filter((consent) => reasons.includes(consent));
+  const isOfficer = roles.includes('officer') || roles.includes('senior-officer');
+  if (isOfficer && own.length > 0 && reasons.includes('partner-untold')) return ['partner-untold', ...own];
+  if (!PARTNER.roles.some((role) => roles.includes(role))) return [];
+  return roles.includes('partner-liaison') ? [...own, 'pass-on'] : own;
+}
+
+/** Taking an alert on does not meet its deadline: that stands until the alert is closed. */
+export function deadlineOf({ code, reasons, state, dueAt }: Cause & Pick<Alert, 'state' | 'dueAt'>) {
+  if (dueAt === null || state === 'closed' || DUE_WHEN_TAKEN_ON.includes(code)) return undefined;
+  const isDeletion = code === 'AL-15' && ['CN-04', ...NOT_NEEDED].some((reason) => reasons.includes(reason));
+  return { words: isDeletion ? 'due.deletion' : 'due', at: dueAt } as const;
+}
+
+/** The types that a reason may stand for: it cannot hold the dot of `follow-up.recorded`, and has a dash there. */
+export const messageTypesOf = (reason: string): string[] =>
+  [...reason.matchAll(/-/g)].map(({ index }) => `${reason.slice(0, index)}.${reason.slice(index + 1)}`);

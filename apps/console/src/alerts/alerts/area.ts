@@ -1,0 +1,22 @@
+import { ROLES } from '@safeguard/vocabulary/process';
+import type { Area } from '../../shared/app/area.js';
+
+/** Everybody is told something; for monitors it is the work itself. */
+export const ALERTS: Area = {
+  folder: 'alerts',
+  roles: ROLES,
+  home: ['monitor'],
+  guide: true,
+  screens: [
+    {
+      path: '/alerts',
+      menu: 'menu',
+      load: () => import('./alerts.js'),
+      asks: [{ path: '/api/alerts', query: { state: ['open'], minSeverity: 'info' } }],
+    },
+    { path: '/alerts/settings', load: () => import('./settings.js') },
+    { path: '/alerts/webhooks', load: () => import('../webhooks/webhooks.js') },
+    { path: '/alerts/duty', load: () => import('./duty.js') },
+    { path: '/alerts/:id', load: () => import('./alert-group.js') },
+  ],
+};

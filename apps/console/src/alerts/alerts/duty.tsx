@@ -1,0 +1,173 @@
+import { Button, Group, List, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { LANGUAGES } from '../../shared/app/language.js';
+import type { Language } from '../../shared/app/language.js';
+import { useMe } from '../../shared/app/person.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Page } from '../../shared/ui/page.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { mayArrange, namedBy } from './duties.js';
+import type { Duty } from './duties.js';
+import { Subscribers } from './subscribers.js';
+import { WorkingDays } from './working-days.js';
+
+type Contact = components['schemas']['DutyContactDto'];
+const CHANNELS = ['email', 'sms'] as const satisfies readonly Contact['channel'][];
+
+/** A list is sent whole: it names the one that was read, or it would take off whom a colleague has added since. */
+const addressesOf = (contacts: readonly Contact[]): string[] => contacts.map(({ address }) => address);
+
+function useDutyName() {
+  const { t, i18n } = useTranslation(['alerts', 'terms']);
+  return (role: Duty): string =>
+    i18n.exists(`alerts:duty.${role}`) ? t(`duty.${role as 'leg-contact'}`) : t(`terms:who.${role as 'officer'}`);
+}
+
+interface OrderProps {
+  readonly role: Duty;
+  readonly contacts: readonly Contact[];
+  readonly mayChange: boolean;
+}
+
+/** The first is called at once, the next each time nobody took care of it. */
+function Order({ role, contacts, mayChange }: OrderProps) {
+  const { t } = useTranslation('alerts');
+  const name = api.useMutation('post', '/api/subscriptions/duty');
+  const titleOf = useDutyName();
+  const say = (next: readonly Contact[]) => (): void =>
+    name.mutate({ body: { role, contacts: [...next], replaces: addressesOf(contacts) } });
+  return (
+    <section aria-labelledby={`duty-${role}`}>
+      <Title order={2} id={`duty-${role}`} mb="xs">
+        {titleOf(role)}
+      </Title>
+      {contacts.length === 0 && <Text c="dimmed">{t('duty.none')}</Text>}
+      <List type="ordered" spacing="xs">
+        {contacts.map((contact, index) => (
+          <List.Item key={`${contact.channel} ${contact.address}`}>
+            <Text span style={{ overflowWrap: 'anywhere' }}>
+              <bdi>{contact.address}</bdi> · {t(`duty.${contact.channel}`)}
+            </Text>
+            {mayChange && (
+              <Group gap="xs">
+                {index > 0 && (
+                  <Button
+                    size="compact-xs"
+                    variant="default"
+                    disabled={name.isPending}
+                    aria-label={`${t('duty.earlier')}: ${contact.address}`}
+                    onClick={say(contacts.with(index - 1, contact).with(index, contacts[index - 1] ?? contact))}
+                  >
+                    {t('duty.earlier')}
+                  </Button>
+                )}
+                <Button
+                  size="compact-xs"
+                  variant="default"
+                  disabled={name.isPending}
+                  aria-label={`${t('duty.remove')}: ${contact.address}`}
+                  onClick={say(contacts.toSpliced(index, 1))}
+                >
+                  {t('duty.remove')}
+                </Button>
+              </Group>
+            )}
+          </List.Item>
+        ))}
+      </List>
+      {name.error !== null && <ProblemNotice error={name.error} isWrite />}
+    </section>
+  );
+}
+
+interface AddProps {
+  readonly duties: readonly Duty[];
+  readonly contactsOf: (role: Duty) => readonly Contact[];
+}
+
+function AddContact({ duties, contactsOf }: AddProps) {
+  const { t, i18n } = useTranslation('alerts');
+  const titleOf = useDutyName();
+  const initial = { role: duties[0] ?? '', channel: 'email', address: '', language: i18n.language };
+  const [typed, keep, forget] = useKept('on duty', initial);
+  const name = api.useMutation('post', '/api/subscriptions/duty');
+  const field = (key: keyof typeof initial) => ({
+    label: t(`duty.${key}`),
+    value: typed[key],
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [key]: currentTarget.value }),
+  });
+  const send = async (): Promise<void> => {
+    const role = typed.role as Duty;
+    const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+    const contact = {
+      channel: typed.channel as Contact['channel'],
+      address: typed.address.trim(),
+      language: typed.language as Language,
+      timeZone,
+    };
+    await name.mutateAsync({ body: { role, contacts: [...contactsOf(role), contact], replaces: addressesOf(contactsOf(role)) } });
+    forget();
+  };
+  return (
+    <Paper withBorder p="md">
+      <form
+        aria-label={t('duty.add')}
+        onSubmit={(event) => {
+          event.preventDefault();
+          send().catch(() => undefined); // shown below
+        }}
+      >
+        <Stack maw={480}>
+          <NativeSelect {...field('role')} data={duties.map((value) => ({ value, label: titleOf(value) }))} />
+          <NativeSelect {...field('channel')} data={CHANNELS.map((value) => ({ value, label: t(`duty.${value}`) }))} />
+          <TextInput
+            {...field('address')}
+            type={typed.channel === 'sms' ? 'tel' : 'email'}
+            description={typed.channel === 'sms' ? t('duty.address-explained') : undefined}
+            required
+            maxLength={254}
+            autoComplete="off"
+          />
+          <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
+          {name.error !== null && <ProblemNotice error={name.error} isWrite />}
+          <Button type="submit" w="fit-content" loading={name.isPending}>
+            {t('duty.add')}
+          </Button>
+        </Stack>
+      </form>
+    </Paper>
+  );
+}
+
+/** Whom the organisation has called when something is urgent and nobody looks at the console. */
+export function Screen() {
+  const { t } = useTranslation('alerts');
+  const { roles } = useMe();
+  const own = namedBy(roles);
+  const found = api.useQuery('get', '/api/subscriptions/duty');
+  return (
+    <Page title={t('duty')}>
+      <Text>{t('duty.explained')}</Text>
+      <Loaded query={found}>
+        {({ items }) => {
+          const contactsOf = (role: Duty): readonly Contact[] => items.find((each) => each.role === role)?.contacts ?? [];
+          const shown = [...new Set([...own, ...items.map(({ role }) => role)])];
+          return (
+            <>
+              {own.length > 0 && <AddContact duties={own} contactsOf={contactsOf} />}
+              {shown.length === 0 && <Text c="dimmed">{t('duty.none')}</Text>}
+              {shown.map((role) => (
+                <Order key={role} role={role} contacts={contactsOf(role)} mayChange={own.includes(role)} />
+              ))}
+            </>
+          );
+        }}
+      </Loaded>
+      {mayArrange(roles) && <WorkingDays />}
+      {mayArrange(roles) && <Subscribers />}
+    </Page>
+  );
+}

@@ -1,0 +1,48 @@
+import { List, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useAllPages } from '../../shared/ui/all-pages.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { SureButton } from '../../shared/ui/confirm-button.js';
+
+/** Whoever has left goes on being sent alerts for five weeks, unless somebody who answers for them says so. */
+export function Subscribers() {
+  const { t } = useTranslation('alerts');
+  const found = api.useInfiniteQuery('get', '/api/subscriptions/subscribers', { params: { query: { limit: 200 } } }, BY_CURSOR);
+  useAllPages(found);
+  const items = found.data?.pages.flatMap((page) => page.items).sort((a, b) => a.userId.localeCompare(b.userId)) ?? [];
+  const remove = api.useMutation('post', '/api/subscriptions/subscribers/removal');
+  return (
+    <Loaded query={found}>
+      {() =>
+        items.length > 0 && (
+          <section aria-labelledby="subscribers">
+            <Title order={2} id="subscribers" mb="xs">
+              {t('subscribers')}
+            </Title>
+            <List spacing="xs" style={{ overflowWrap: 'anywhere' }}>
+              {items.map(({ account, userId, addresses }) => {
+                const who = [userId.slice(userId.indexOf('|') + 1), ...addresses].join(' · ');
+                return (
+                  <List.Item key={account}>
+                    <bdi>{who}</bdi>
+                    <Text size="sm">{t('about.account', { what: account })}</Text>
+                    <SureButton
+                      label={t('subscribers.remove')}
+                      about={who}
+                      consequence={t('subscribers.consequence')}
+                      isSending={remove.isPending}
+                      act={() => remove.mutate({ body: { account } })}
+                    />
+                  </List.Item>
+                );
+              })}
+            </List>
+            {remove.error !== null && <ProblemNotice error={remove.error} isWrite />}
+          </section>
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,0 +1,138 @@
+import { Button, Checkbox, Group, List, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useAddFirst } from '../../shared/ui/add-first.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { fieldsOver, listOver } from '../../shared/ui/merge-edits.js';
+
+type Calendar = components['schemas']['CalendarDto'];
+
+/** Monday is 1; any week will do. */
+const WEEK = [1, 2, 3, 4, 5, 6, 7].map((number) => ({ number, day: new Date(Date.UTC(2024, 0, number)) }));
+
+function Holidays({ days, say }: { readonly days: readonly string[]; readonly say: (days: string[]) => void }) {
+  const { t } = useTranslation('alerts');
+  const format = useFormat();
+  const [another, setAnother] = useState('');
+  const addFirst = useAddFirst(another !== '');
+  return (
+    <>
+      <div>
+        <Text fw={600} size="sm">
+          {t('work.holidays')}
+        </Text>
+        {days.length === 0 && <Text size="sm">{t('work.no-holidays')}</Text>}
+        <List size="sm" spacing={4}>
+          {days.map((day) => (
+            <List.Item key={day}>
+              {format.day(day)}{' '}
+              <Button
+                size="compact-xs"
+                variant="default"
+                aria-label={`${t('duty.remove')}: ${format.day(day)}`}
+                onClick={() => say(days.filter((each) => each !== day))}
+              >
+                {t('duty.remove')}
+              </Button>
+            </List.Item>
+          ))}
+        </List>
+      </div>
+      <Group align="flex-end">
+        <TextInput
+          type="date"
+          label={t('work.holiday')}
+          ref={addFirst}
+          value={another}
+          onChange={({ currentTarget }) => setAnother(currentTarget.value)}
+        />
+        <Button
+          variant="default"
+          onClick={() => {
+            if (another !== '') say([...new Set([...days, another])].toSorted());
+            setAnother('');
+          }}
+        >
+          {t('work.add')}
+        </Button>
+      </Group>
+    </>
+  );
+}
+
+/** It is sent whole: as it was typed, it would take away a holiday that a colleague has added since. */
+function useTypedOver(now: Calendar) {
+  const [{ was, typed }, keep, forget] = useKept('working days', { was: now, typed: now });
+  const over = { ...fieldsOver(was, typed, now), holidays: listOver(was.holidays, typed.holidays, now.holidays).toSorted() };
+  return [over, (next: Calendar) => keep({ was: now, typed: next }), forget] as const;
+}
+
+function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; readonly refetch: () => Promise<unknown> }) {
+  const { t, i18n } = useTranslation('alerts');
+  const [typed, type, forget] = useTypedOver(arranged);
+  const arrange = api.useMutation('post', '/api/subscriptions/working-days', {
+    onSuccess: async () => {
+      await refetch();
+      forget();
+    },
+  });
+  const { timeZone, weekend, holidays } = typed;
+  const dayName = new Intl.DateTimeFormat(i18n.language, { weekday: 'long', timeZone: 'UTC' });
+  return (
+    <form
+      aria-labelledby="work"
+      onSubmit={(event) => {
+        event.preventDefault();
+        arrange.mutate({ body: { ...typed, replaces: arranged.holidays } });
+      }}
+    >
+      <Stack maw={560}>
+        <Checkbox.Group
+          label={t('work.weekend')}
+          value={weekend.map(String)}
+          onChange={(days) => type({ ...typed, weekend: days.map(Number) })}
+        >
+          <Group mt="xs">
+            {WEEK.map(({ number, day }) => (
+              <Checkbox key={number} value={String(number)} label={dayName.format(day)} />
+            ))}
+          </Group>
+        </Checkbox.Group>
+        <Holidays days={holidays} say={(days) => type({ ...typed, holidays: days })} />
+        <NativeSelect
+          label={t('work.timeZone')}
+          value={timeZone}
+          data={[...new Set([timeZone, ...Intl.supportedValuesOf('timeZone')])]}
+          onChange={({ currentTarget }) => type({ ...typed, timeZone: currentTarget.value })}
+        />
+        {arrange.error !== null && <ProblemNotice error={arrange.error} isWrite />}
+        <Group>
+          <Button type="submit" loading={arrange.isPending}>
+            {t('save')}
+          </Button>
+          {arrange.isSuccess && <Text role="status">{t('saved')}</Text>}
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** On which days the organisation works: its deadlines are counted by them. */
+export function WorkingDays() {
+  const { t } = useTranslation('alerts');
+  const found = api.useQuery('get', '/api/subscriptions/working-days');
+  return (
+    <section aria-labelledby="work">
+      <Title order={2} id="work" mb="xs">
+        {t('work')}
+      </Title>
+      <Text mb="xs">{t('work.explained')}</Text>
+      <Loaded query={found}>{(arranged) => <CalendarForm arranged={arranged} refetch={found.refetch} />}</Loaded>
+    </section>
+  );
+}

@@ -1,0 +1,70 @@
+import { Button, Group, NativeSelect, Stack, TextInput } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { LANGUAGES } from '../../shared/app/language.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { ProveIdentity } from '../../shared/ui/prove-identity.js';
+
+type Invitation = components['schemas']['NewInvitationDto'];
+
+const ROLES = ['representative', 'guardian', 'counsellor'] as const;
+const EMPTY = { role: 'representative', organisation: '', email: '', language: 'en' };
+
+interface Props {
+  readonly caseRef: string;
+  readonly onDone: (wasSent: boolean) => void;
+}
+
+/** Their link is sent to them and shown to nobody, not to whoever invites either. */
+export function LetInForm({ caseRef, onDone }: Props) {
+  const { t } = useTranslation('beside');
+  const { whoOf } = useFacts();
+  const [typed, keep, forget] = useKept(`let in ${caseRef}`, EMPTY);
+  const invite = api.useMutation('post', '/api/invitations');
+  const send = async (): Promise<void> => {
+    const { role, ...where } = typed;
+    await invite.mutateAsync({ body: { ...where, roles: [role], caseRef } as Invitation });
+    forget();
+    onDone(true);
+  };
+  const cancel = (): void => {
+    forget();
+    onDone(false);
+  };
+  const field = (name: keyof typeof EMPTY) => ({
+    label: t(name),
+    value: typed[name],
+    error: fieldError(invite.error, `#/${name}`),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+  });
+  return (
+    <form
+      aria-label={t('let-in')}
+      onSubmit={(event) => {
+        event.preventDefault();
+        send().catch(() => undefined); // shown below
+      }}
+    >
+      <Stack maw={560}>
+        <ProveIdentity />
+        <NativeSelect {...field('role')} data={ROLES.map((value) => ({ value, label: whoOf(value) }))} />
+        <TextInput {...field('organisation')} description={t('organisation.explained')} required maxLength={64} />
+        <TextInput {...field('email')} description={t('email.explained')} type="email" required maxLength={254} autoComplete="off" />
+        <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
+        {invite.error !== null && <ProblemNotice error={invite.error} isWrite />}
+        <Group>
+          <Button type="submit" loading={invite.isPending}>
+            {t('send')}
+          </Button>
+          <Button variant="default" onClick={cancel}>
+            {t('cancel')}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,54 @@
+import { NativeSelect, Paper, Stack, Text } from '@mantine/core';
+import { Fragment, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { JourneyForm } from '../journey/journey-form.js';
+import { AssignForm } from './assign-form.js';
+import { DepartForm } from './depart-form.js';
+import { DocumentForm } from './document-form.js';
+import { aboutThese } from './bulk-action.js';
+import type { Chosen } from './bulk-action.js';
+import { ReconfirmForm } from './reconfirm-form.js';
+
+/** Never a decision: each person is decided on alone. What was decided may be confirmed again in one sitting. */
+const ACTS = ['assign', 'document', 'journey', 'depart', 'reconfirm'] as const;
+type Act = (typeof ACTS)[number];
+
+/** One act for several cases at once. */
+export default function Bulk({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
+  const { t } = useTranslation('bulk');
+  const [act, setAct] = useState<Act>('assign');
+  const destinations = new Set(cases.map(({ destinationCountry }) => destinationCountry));
+  const destination = destinations.size === 1 ? [...destinations][0] : undefined;
+  const forms = {
+    assign: <AssignForm cases={cases} onDone={onDone} />,
+    document:
+      typeof destination === 'string' ? (
+        <DocumentForm cases={cases} destination={destination} onDone={onDone} />
+      ) : (
+        <Text>{t('one-destination')}</Text>
+      ),
+    journey: (
+      <JourneyForm
+        returns={cases.map(({ caseRef }) => caseRef)}
+        destination={{ country: destination, region: undefined }}
+        onDone={onDone}
+      />
+    ),
+    depart: <DepartForm cases={cases} onDone={onDone} />,
+    reconfirm: <ReconfirmForm cases={cases} onDone={onDone} />,
+  } as const satisfies Record<Act, React.ReactNode>;
+  return (
+    <Paper withBorder p="md" component="section" aria-label={t('title')}>
+      <Stack>
+        <NativeSelect
+          label={t('title')}
+          value={act}
+          data={ACTS.map((value) => ({ value, label: t(`act.${value}`) }))}
+          onChange={({ currentTarget }) => setAct(currentTarget.value as Act)}
+        />
+        {/* Whoever chooses others begins anew: nothing that was typed, found or done is carried over to them. */}
+        {cases.length === 0 ? <Text>{t('choose-first')}</Text> : <Fragment key={aboutThese(cases)}>{forms[act]}</Fragment>}
+      </Stack>
+    </Paper>
+  );
+}

@@ -1,0 +1,34 @@
+import { NativeSelect, Stack } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useFacts } from '../../shared/facts/facts.js';
+import { EvidenceForm } from './evidence-form.js';
+import type { PlannedReturn } from './planned-return.js';
+
+interface Props {
+  readonly planned: PlannedReturn;
+  /** Those that this reader may record. */
+  readonly kinds: readonly string[];
+}
+
+/** A document that no open safeguard asks for by itself, or what somebody found who looks after the person. */
+export function AnyDocument({ planned, kinds }: Props) {
+  const { t } = useTranslation('facts');
+  const { nameOf } = useFacts();
+  const [kind, setKind] = useState('');
+  return (
+    <Stack>
+      <NativeSelect
+        maw={480}
+        label={t('document.add')}
+        value={kind}
+        data={[
+          { value: '', label: t('document.choose') },
+          ...kinds.map((value) => ({ value, label: nameOf(value) })).sort((a, b) => a.label.localeCompare(b.label)),
+        ]}
+        onChange={({ currentTarget }) => setKind(currentTarget.value)}
+      />
+      {kind !== '' && <EvidenceForm key={kind} planned={planned} kind={kind} onDone={() => setKind('')} />}
+    </Stack>
+  );
+}

@@ -1,0 +1,99 @@
+import { Button, List, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useReasons } from '../../shared/reasons/reasons.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { ProveIdentity } from '../../shared/ui/prove-identity.js';
+import { DecisionForm } from './decision-form.js';
+import { FirstSignature } from './first-signature.js';
+import { useHelpInDoubt, withDoubt } from './unconfirmed-support.js';
+import type { Outlook, PlannedReturn } from './planned-return.js';
+
+const DECIDABLE: readonly PlannedReturn['state'][] = ['ready-for-decision', 'blocked', 'awaiting-support', 'suspended'];
+/** There is a decision that the person is told of. */
+const DECIDED: readonly PlannedReturn['state'][] = ['approved', 'refused', 'suspended'];
+
+const isOfSafeguards = (code: string): boolean => code.startsWith('SG-') || code.startsWith('SV-');
+/** More open safeguards than these are counted: each stands further up with the way to satisfy it. */
+const NAMED_AT_MOST = 5;
+
+/** Not a grey button: every reason why this person cannot approve this return now. */
+function WhyNot({ planned, outlook: { obstacles, step } }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
+  const { t } = useTranslation(['case', 'officer']);
+  const reasonOf = useReasons();
+  if (obstacles.length === 0) return null;
+  const ofSafeguards = obstacles.filter(({ code }) => isOfSafeguards(code));
+  const named = ofSafeguards.length > NAMED_AT_MOST ? obstacles.filter(({ code }) => !isOfSafeguards(code)) : obstacles;
+  const reasons = [
+    ...(named === obstacles ? [] : [t('officer:safeguards.title', { count: planned.openSafeguards.length })]),
+    ...new Set(named.map(({ code, guard }) => reasonOf(code, guard))),
+  ];
+  return (
+    <div>
+      <Text fw={600}>{t(`decision.not-${step}`)}</Text>
+      <List size="sm">
+        {reasons.map((reason) => (
+          <List.Item key={reason}>{reason}</List.Item>
+        ))}
+      </List>
+    </div>
+  );
+}
+
+function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
+  const { t } = useTranslation('case');
+  const format = useFormat();
+  const { caseRef } = planned;
+  return (
+    <Stack>
+      {outlook.refusals.map(({ refusedAt, reasons, unreadable, retracted }) => (
+        <div key={refusedAt}>
+          <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
+          {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
+          {unreadable && <Text>{t('stop.unreadable')}</Text>}
+          {retracted && <Text>{t('decision.refusal-retracted')}</Text>}
+        </div>
+      ))}
+      {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
+      {outlook.question !== null && (
+        <div>
+          <Text fw={600}>{t('decision.question-open')}</Text>
+          {outlook.question.text !== null && <Text>“{outlook.question.text}”</Text>}
+          {outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
+        </div>
+      )}
+      {outlook.first !== null && <FirstSignature caseRef={caseRef} first={outlook.first} />}
+      <WhyNot planned={planned} outlook={outlook} />
+      <ProveIdentity />
+      <DecisionForm key={outlook.step} planned={planned} outlook={outlook} />
+    </Stack>
+  );
+}
+
+/** The decision, by people entitled to it who lately proved who they are; where none can be taken, why not. */
+export function Decision({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
+  const { caseRef, state } = planned;
+  const { inDoubt } = useHelpInDoubt(planned);
+  const isDecidable = DECIDABLE.includes(state);
+  const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
+  return (
+    <section aria-labelledby="decision">
+      <Title order={2} id="decision" mb="xs">
+        {t('decision.title')}
+      </Title>
+      {DECIDED.includes(state) && (
+        <Button component={Link} href={`/returns/${caseRef}/letter`} variant="default" mb="sm">
+          {t('decision.letter')}
+        </Button>
+      )}
+      {isDecidable ? (
+        <Loaded query={outlook}>{(found) => <Deciding planned={planned} outlook={withDoubt(found, inDoubt)} />}</Loaded>
+      ) : (
+        <Text>{t('decision.none')}</Text>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,77 @@
+import { Button, Text, Title } from '@mantine/core';
+import { EVIDENCE_ISSUERS } from '@safeguard/vocabulary/evidence';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { AnyDocument } from './any-document.js';
+import { EvidenceLinks } from './evidence-links.js';
+import { useDirectory } from './issuing-partner.js';
+import type { PlannedReturn } from './planned-return.js';
+import { Files, Records } from './records.js';
+
+/** What others write for themselves is not among them: notes of senior officers, analysts and the data protection officer. */
+const KINDS = Object.keys(EVIDENCE_ISSUERS).filter((kind) => !['EV-06', 'EV-29', 'EV-34'].includes(kind));
+
+/** Names of issuers are sealed like an identity: read when somebody asks, which is recorded, and kept no longer than they are shown. */
+function useIssuers(planned: PlannedReturn) {
+  const { caseRef } = planned;
+  const { t } = useTranslation('case');
+  const { whoOf } = useFacts();
+  const [isAsked, setAsked] = useState(false);
+  const params = { path: { caseRef }, query: { purpose: 'safeguard-review' as const } };
+  const found = api.useQuery('get', '/api/returns/{caseRef}/identity', { params }, { enabled: isAsked, gcTime: 0 });
+  const { partners, failure } = useDirectory(planned.facts['destinationCountry'], isAsked);
+  const issuerOf = (evidenceId: string, role: string): string => {
+    if (!isAsked || found.data === undefined) return '';
+    const { organisation, name, partnerId, unreadable } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
+    if (unreadable === true) return ` · ${whoOf(role)}: ${t('documents.unreadable')}`;
+    const listed = partners.find((each) => each.partnerId === partnerId);
+    const named = [listed?.label, organisation === listed?.name ? undefined : organisation, name]
+      .filter((part) => typeof part === 'string')
+      .join(', ');
+    return ` · ${whoOf(role)}: ${named === '' ? t('documents.issuer-unnamed') : named}`;
+  };
+  const out = partners.filter(({ isOut, isThere }) => isOut && isThere);
+  const notices = (
+    <>
+      {out.map(({ partnerId, label }) => (
+        <Text key={partnerId} size="sm" fw={600} mb="sm">
+          {label}
+        </Text>
+      ))}
+      {failure}
+      {found.error !== null && <ProblemNotice error={found.error} retry={() => void found.refetch()} />}
+    </>
+  );
+  return { isAsked, ask: () => setAsked(true), notices, issuerOf };
+}
+
+/** What is on record, until when it holds, and the files behind it. Opening a file is recorded. */
+export function Documents({ planned }: { readonly planned: PlannedReturn }) {
+  const { caseRef, evidence } = planned;
+  const { t } = useTranslation('case');
+  const { roles } = useMe();
+  const { isAsked, ask, notices, issuerOf } = useIssuers(planned);
+  return (
+    <section aria-labelledby="documents">
+      <Title order={2} id="documents" mb="xs">
+        {t('documents.title')}
+      </Title>
+      {evidence.length === 0 && <Text>{t('documents.none')}</Text>}
+      <Records planned={planned} records={evidence} issuerOf={issuerOf} />
+      {isAuthority(roles) && !isAsked && evidence.length > 0 && (
+        <Button size="compact-sm" variant="default" mb="sm" onClick={ask}>
+          {t('documents.show-issuers')}
+        </Button>
+      )}
+      {isAsked && notices}
+      <AnyDocument planned={planned} kinds={KINDS} />
+      <Files planned={planned} />
+      <EvidenceLinks caseRef={caseRef} />
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+import { useTranslation } from 'react-i18next';
+import { useLocation } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ReturnForm } from '../officer/register/return-form.js';
+import { bodyOf, typedOf } from '../officer/register/typed-return.js';
+import type { PlannedReturn } from './planned-return.js';
+
+/** A draft, to go on with where it was left. */
+export function Draft({
+  planned: { caseRef, draft, draftVersion = '' },
+  refetch,
+}: {
+  readonly planned: PlannedReturn;
+  readonly refetch: () => Promise<unknown>;
+}) {
+  const { t } = useTranslation('officer');
+  const [, go] = useLocation();
+  const params = { path: { caseRef } };
+  const form = { name: `draft ${caseRef}`, initial: typedOf(draft ?? {}) };
+  const [, , forget] = useKept(form.name, form.initial);
+  const replace = api.useMutation('put', '/api/returns/{caseRef}/draft');
+  const discard = api.useMutation('delete', '/api/returns/{caseRef}', {
+    onSuccess: () => {
+      forget();
+      go('/returns');
+    },
+  });
+  const submit = api.useMutation('post', '/api/returns/{caseRef}/submission');
+  const save = (typed: typeof form.initial) =>
+    replace.mutateAsync({ params: { ...params, query: { draftVersion } }, body: bodyOf(typed, draft) });
+  return (
+    <>
+      <ReturnForm
+        {...form}
+        error={replace.error ?? submit.error ?? discard.error}
+        isSending={submit.isPending}
+        keep={async (typed) => {
+          await save(typed);
+          await refetch();
+          go('/returns');
+        }}
+        register={async (typed) => {
+          const saved = await save(typed);
+          await submit.mutateAsync({ params: { ...params, query: { draftVersion: saved.draftVersion } } });
+          await refetch();
+        }}
+      />
+      <SureButton
+        label={t('register.discard')}
+        about={t('case.title', { reference: caseRef.slice(-8) })}
+        consequence={t('register.discard-sure')}
+        isSending={discard.isPending}
+        act={() => discard.mutate({ params })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+import { Button, Group, List, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { comma, useFormat } from '../../shared/ui/format.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+type Request = components['schemas']['EvidenceRequestView'];
+
+function standingOf(request: Request) {
+  if (request.partnerOut) return 'partner-out';
+  if (request.shownOut) return 'shown-out';
+  return request.handedOver && ['open', 'overdue'].includes(request.status) ? 'handed-over' : request.status;
+}
+
+/** One paper that somebody was asked for. A new link takes the place of the one before; one taken back opens nothing any more. */
+function Asked({ caseRef, request }: { readonly caseRef: string; readonly request: Request }) {
+  const { t } = useTranslation('case');
+  const { nameOf, whoOf } = useFacts();
+  const format = useFormat();
+  const { requestId, status, kinds, issuerRole, askedAt, dueOn } = request;
+  const params = { path: { caseRef, requestId } };
+  const remind = api.useMutation('post', '/api/returns/{caseRef}/evidence-requests/{requestId}/reminder');
+  const end = api.useMutation('post', '/api/returns/{caseRef}/evidence-requests/{requestId}/end');
+  const error = remind.error ?? end.error;
+  const what = `${kinds.map(nameOf).join(comma())} · ${whoOf(issuerRole)}`;
+  return (
+    <List.Item>
+      <Text size="sm">{what}</Text>
+      <Text size="sm">
+        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })} {t(`ask.${standingOf(request)}`)}
+      </Text>
+      {status !== 'answered' && status !== 'ended' && (
+        <Group gap="xs">
+          <Button
+            size="compact-xs"
+            variant="default"
+            loading={remind.isPending}
+            disabled={request.handedOver}
+            aria-label={`${t('ask.again')}: ${what}`}
+            onClick={() => remind.mutate({ params })}
+          >
+            {t('ask.again')}
+          </Button>
+          <Button
+            size="compact-xs"
+            variant="default"
+            loading={end.isPending}
+            aria-label={`${t('ask.end')}: ${what}`}
+            onClick={() => end.mutate({ params })}
+          >
+            {t('ask.end')}
+          </Button>
+        </Group>
+      )}
+      {error !== null && <ProblemNotice error={error} isWrite />}
+    </List.Item>
+  );
+}
+
+interface Props {
+  readonly caseRef: string;
+  /** Only those for this paper; without it all of the case. */
+  readonly kind?: Request['kinds'][number];
+}
+
+/** Who was sent a link to fill in a paper, and whether it still opens. */
+export function EvidenceLinks({ caseRef, kind }: Props) {
+  const { t } = useTranslation('case');
+  const { data, error, refetch } = api.useQuery('get', '/api/returns/{caseRef}/evidence-requests', { params: { path: { caseRef } } });
+  const asked = data?.items.filter(({ kinds }) => kind === undefined || kinds.includes(kind)) ?? [];
+  if (error !== null) return <ProblemNotice error={error} retry={() => void refetch()} />;
+  if (asked.length === 0) return null;
+  return (
+    <>
+      <Text fw={600} mt="xs">
+        {t('ask.links')}
+      </Text>
+      <List size="sm" spacing="xs">
+        {asked.map((request) => (
+          <Asked key={request.requestId} caseRef={caseRef} request={request} />
+        ))}
+      </List>
+    </>
+  );
+}

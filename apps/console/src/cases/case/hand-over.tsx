@@ -1,0 +1,73 @@
+import { Button, NativeSelect, Stack, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { TextForm } from '../../shared/ui/text-form.js';
+import type { PlannedReturn } from './planned-return.js';
+
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly onDone: (to: string) => void;
+  readonly close: () => void;
+}
+
+/** The other authority alone sees the case from then on: it is chosen among those that work here, never typed. */
+export function HandOver({ planned: { caseRef, revision }, onDone, close }: Props) {
+  const { t } = useTranslation('case');
+  const called = useOrganisations();
+  // Kept as its reasons are: they would go to another authority.
+  const [chosen, choose, forget] = useKept(`hand over ${caseRef} to`, '');
+  const why = `hand over ${caseRef}`;
+  const [, , forgetWhy] = useKept(why, '');
+  const found = api.useQuery('get', '/api/returns/authorities');
+  const handOver = api.useMutation('post', '/api/returns/{caseRef}/hand-over');
+  return (
+    <Loaded query={found}>
+      {({ items }) => {
+        const to = items.includes(chosen) ? chosen : items[0];
+        return (
+          <Stack maw={560} mt="md" role="group" aria-label={t('hand-over.open')}>
+            {to === undefined ? (
+              <Text>{t('hand-over.none')}</Text>
+            ) : (
+              <>
+                <Text>{t('hand-over.explained')}</Text>
+                <NativeSelect
+                  label={t('hand-over.to')}
+                  value={to}
+                  data={items.map((value) => ({ value, label: called(value) }))}
+                  onChange={({ currentTarget }) => choose(currentTarget.value)}
+                />
+                <TextForm
+                  name={why}
+                  label={t('hand-over.why')}
+                  action={t('hand-over.open')}
+                  send={(reasons) =>
+                    handOver.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { to, reasons } })
+                  }
+                  onDone={() => {
+                    forget();
+                    onDone(called(to));
+                  }}
+                />
+              </>
+            )}
+            <Button
+              variant="subtle"
+              w="fit-content"
+              onClick={() => {
+                forget();
+                forgetWhy();
+                close();
+              }}
+            >
+              {t('cancel')}
+            </Button>
+          </Stack>
+        );
+      }}
+    </Loaded>
+  );
+}

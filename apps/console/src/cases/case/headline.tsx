@@ -1,0 +1,33 @@
+import { Group, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useMe } from '../../shared/app/person.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { StateBadge } from '../../shared/ui/state-badge.js';
+import type { PlannedReturn } from './planned-return.js';
+
+/** What anybody asks first about a case: how it stands, where the person would go and when, and how dangerous that is. */
+export function Headline({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'officer', 'terms']);
+  const format = useFormat();
+  const { organisation } = useMe();
+  const called = useOrganisations();
+  const { authority, state, facts, travelWindow, review, externalReferences } = planned;
+  const country = facts['destinationCountry'];
+  return (
+    <Group gap="md">
+      <StateBadge state={state} name={t(`terms:state.${state}`)} />
+      {typeof country === 'string' && country !== 'unknown' && <Text size="sm">{format.country(country)}</Text>}
+      {travelWindow !== null && (
+        <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
+      )}
+      {review !== null && <Text size="sm">{t(`terms:level.${review.overallLevel}`)}</Text>}
+      {authority !== organisation && <Text size="sm">{called(authority)}</Text>}
+      {externalReferences.map(({ system, number }) => (
+        <Text key={`${system} ${number}`} size="sm">
+          {t('officer:register.number')}: <bdi>{number}</bdi>
+        </Text>
+      ))}
+    </Group>
+  );
+}

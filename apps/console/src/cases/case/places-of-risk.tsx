@@ -1,0 +1,97 @@
+import { Button, Fieldset, Group, List, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
+import { lazy, Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useAddFirst } from '../../shared/ui/add-first.js';
+import { useCountries } from '../../shared/ui/countries.js';
+import { Loading } from '../../shared/ui/loading.js';
+import { useRegionName } from '../../shared/ui/region-names.js';
+
+const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
+
+/** One on record is named without its reason, which stays sealed as it is. */
+export interface PlaceOfRisk {
+  readonly place: string;
+  readonly reason?: string;
+}
+
+interface Props {
+  readonly places: readonly PlaceOfRisk[];
+  /** Where the person goes, if that is known. */
+  readonly destination: string;
+  readonly say: (places: readonly PlaceOfRisk[]) => void;
+}
+
+/** Where somebody who is a danger lives or works: no partner is asked that receives people there. */
+export function PlacesOfRisk({ places, destination, say }: Props) {
+  const { t } = useTranslation('facts');
+  const countries = useCountries();
+  const regionName = useRegionName();
+  const [country, setCountry] = useState(destination === 'unknown' ? '' : destination);
+  const [place, setPlace] = useState('unknown');
+  const [reason, setReason] = useState('');
+  // Of a place that is lost the partners would be asked.
+  const addFirst = useAddFirst(place !== 'unknown' || reason.trim() !== '');
+  const add = (): void => {
+    say([...places.filter((each) => each.place !== place), { place, ...(reason.trim() === '' ? {} : { reason: reason.trim() }) }]);
+    setPlace('unknown');
+    setReason('');
+  };
+  return (
+    <Fieldset legend={t('risk')}>
+      <Stack gap="xs">
+        <Text size="sm">{t('risk.explained')}</Text>
+        {places.length > 0 && (
+          <List spacing="xs">
+            {places.map((each) => (
+              <List.Item key={each.place}>
+                <span id={`risk-${each.place}`}>{regionName(each.place)}</span>{' '}
+                <Button
+                  id={`remove-${each.place}`}
+                  size="compact-xs"
+                  variant="default"
+                  aria-labelledby={`remove-${each.place} risk-${each.place}`}
+                  onClick={() => say(places.filter((other) => other !== each))}
+                >
+                  {t('place.remove')}
+                </Button>
+              </List.Item>
+            ))}
+          </List>
+        )}
+        <Group align="flex-end">
+          <NativeSelect
+            label={t('place.country')}
+            value={country}
+            data={[{ value: '', label: '' }, ...countries]}
+            onChange={({ currentTarget }) => {
+              setCountry(currentTarget.value);
+              setPlace('unknown');
+            }}
+          />
+          {country !== '' && (
+            <Suspense fallback={<Loading />}>
+              <RegionSelect
+                country={country}
+                districts
+                label={t('place.region')}
+                unknown={t('value.unknown')}
+                value={place}
+                onChange={setPlace}
+              />
+            </Suspense>
+          )}
+          <TextInput
+            label={t('risk.reason')}
+            maxLength={500}
+            value={reason}
+            ref={addFirst}
+            onChange={({ currentTarget }) => setReason(currentTarget.value)}
+          />
+          <Button variant="default" disabled={place === 'unknown'} onClick={add}>
+            {t('place.add')}
+          </Button>
+        </Group>
+      </Stack>
+    </Fieldset>
+  );
+}

@@ -1,0 +1,114 @@
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { OWN_ZONE } from '../../shared/ui/time-zones.js';
+import { whenClocksShow } from '../../shared/ui/local-time.js';
+import { attemptsToSend, NO_ATTEMPTS } from './attempts.js';
+import type { PlannedReturn } from './planned-return.js';
+import type { Act } from './possible-actions.js';
+
+/** What some of them ask for besides words. */
+export const NO_DETAILS = {
+  by: 'unknown',
+  knownThrough: 'other',
+  leftLocal: '',
+  leftZone: OWN_ZONE,
+  place: '',
+  /** By the clocks of the place. */
+  arrivesLocal: '',
+  arrivesZone: '',
+  guardianHeard: '',
+  parent: '',
+  relative: '',
+  remove: '',
+  actId: '',
+  wrong: 'wrong-details',
+  attempts: NO_ATTEMPTS,
+};
+export type Details = typeof NO_DETAILS;
+type Outside = components['schemas']['DepartureOutsideDto'];
+type Retraction = components['schemas']['RetractionDto'];
+
+export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[], onWordsLost: (words: string) => void) {
+  const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
+  const outside = api.useMutation('post', '/api/returns/{caseRef}/departure-outside');
+  const abort = api.useMutation('post', '/api/returns/{caseRef}/departure-aborted');
+  const turnBack = api.useMutation('post', '/api/returns/{caseRef}/turned-back');
+  const refuseEntry = api.useMutation('post', '/api/returns/{caseRef}/entry-refused');
+  const divert = api.useMutation('post', '/api/returns/{caseRef}/diverted');
+  const stop = api.useMutation('post', '/api/returns/{caseRef}/stop', {
+    onSuccess: ({ wordsLost }, { body }) => {
+      if (wordsLost) onWordsLost(body.reasons);
+    },
+  });
+  const find = api.useMutation('get', '/api/returns');
+  const tie = api.useMutation('post', '/api/returns/{caseRef}/family');
+  const untie = api.useMutation('post', '/api/returns/{caseRef}/family/removal');
+  const separate = api.useMutation('post', '/api/returns/{caseRef}/separation');
+  const retract = api.useMutation('post', '/api/returns/{caseRef}/retraction');
+  const close = api.useMutation('post', '/api/returns/{caseRef}/closing');
+  const params = { path: { caseRef } };
+  const asRead = { ...params, header: { 'If-Match': `"${revision}"` } };
+  /** By what people have before them. Where that is not one return, the server says that it is no reference. */
+  const tieTo = async (typed: string, reasons: string): Promise<unknown> => {
+    const { items } = await find.mutateAsync({ params: { query: { q: typed, limit: 2 } } });
+    const [found, ...more] = items;
+    return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? typed : found.caseRef, reasons } });
+  };
+  return (act: Act, reasons: string, details: Details): Promise<unknown> => {
+    const { by, knownThrough, leftLocal, leftZone, place, arrivesLocal, arrivesZone, guardianHeard, parent, actId, wrong } = details;
+    switch (act) {
+      case 'withdraw-person':
+        return withdraw.mutateAsync({ params: asRead, body: { by: 'person', reasons } });
+      case 'withdraw-authority':
+        return withdraw.mutateAsync({ params: asRead, body: { by: 'authority', reasons } });
+      case 'missing':
+        return stop.mutateAsync({ params, body: { reasons, cause: 'person-missing' } });
+      case 'family':
+        return tieTo(details.relative.trim(), reasons);
+      case 'untie':
+        return untie.mutateAsync({
+          params: asRead,
+          body: { remove: details.remove, reasons, ...(guardianHeard === '' ? {} : { guardianHeard }) },
+        });
+      case 'name-parent':
+      case 'separation':
+        return separate.mutateAsync({
+          params: asRead,
+          body: {
+            reasons,
+            readMarks,
+            separates: act === 'separation',
+            ...(guardianHeard === '' ? {} : { guardianHeard }),
+            ...(parent === '' ? {} : { parent }),
+          },
+        });
+      case 'outside':
+        return outside.mutateAsync({
+          params,
+          body: {
+            by,
+            knownThrough,
+            account: reasons,
+            ...(leftLocal === '' ? {} : { happenedAt: whenClocksShow(leftLocal, leftZone) }),
+          } as Outside,
+        });
+      case 'diverted':
+        return divert.mutateAsync({ params, body: { reasons, place, scheduledArrivalAt: whenClocksShow(arrivesLocal, arrivesZone) } });
+      case 'aborted':
+        return abort.mutateAsync({ params, body: { reasons } });
+      case 'turned-back':
+        return turnBack.mutateAsync({ params, body: { reasons } });
+      case 'entry-refused':
+        return refuseEntry.mutateAsync({ params, body: { reasons } });
+      case 'mistake':
+        return retract.mutateAsync({ params, body: { actId, reason: wrong as Retraction['reason'], explanation: reasons } });
+      case 'untraceable':
+        return close.mutateAsync({
+          params: asRead,
+          body: { reason: act, explanation: reasons, attempts: attemptsToSend(details.attempts) },
+        });
+      default:
+        return close.mutateAsync({ params: asRead, body: { reason: act, explanation: reasons } });
+    }
+  };
+}

@@ -1,0 +1,66 @@
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
+import { useLatest } from '../history/latest.js';
+import { asRead } from '../../shared/ui/last-read.js';
+import { isTypedAbout } from '../../shared/ui/form-state.js';
+import type { PlannedReturn } from './planned-return.js';
+import { ReadFirst } from './unread-changes.js';
+
+interface Read {
+  readonly read: number;
+  readonly readOn: () => void;
+}
+
+interface Answered {
+  readonly caseRef?: string;
+  readonly revision?: number;
+  /** The act made that revision itself. */
+  readonly changed?: boolean;
+}
+
+const lastRead = (caseRef: string) => asRead<number>(`revision ${caseRef}`);
+
+/**
+ * The revision that the officer has read, for `If-Match`. The page shows every change as it comes; but while something is typed,
+ * what was read stays what it was until the officer says so: nobody signs what somebody else changed a second ago.
+ */
+export function useReadRevision({ caseRef, revision }: PlannedReturn): Read {
+  const queries = useQueryClient();
+  const [read, setRead] = useState(() => (isTypedAbout(caseRef) ? lastRead(caseRef).get() : undefined) ?? revision);
+  useEffect(() => lastRead(caseRef).set(read), [caseRef, read]);
+  useEffect(
+    () =>
+      queries.getMutationCache().subscribe(({ mutation }) => {
+        const answer = mutation?.state.status === 'success' ? (mutation.state.data as Answered | undefined) : undefined;
+        const own = answer?.caseRef === caseRef ? answer.revision : undefined;
+        if (own === undefined) return;
+        // An act that names no revision, or may be taken whichever it names, is answered with the newest, whoever made it.
+        const named = (mutation?.state.variables as { params?: { header?: object } } | undefined)?.params?.header ?? {};
+        const isChecked = 'If-Match' in named && mutation?.meta?.['takesAnyRevision'] !== true;
+        setRead((before) => (isChecked || (answer?.changed === true && own === before + 1) ? Math.max(before, own) : before));
+      }),
+    [queries, caseRef],
+  );
+  if (revision > read && !isTypedAbout(caseRef)) setRead(revision);
+  return { read, readOn: () => setRead(revision) };
+}
+
+/** For the second of two people on one case: what changed while they were writing. */
+export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn }: Read & { readonly planned: PlannedReturn }) {
+  const { refetch } = useLatest(caseRef);
+  // While no news arrives the case is polled and its history is not.
+  useEffect(() => void refetch(), [refetch, revision]);
+  return (
+    <ReadFirst
+      caseRef={caseRef}
+      isMeant={({ changed }) => typeof changed['revision'] === 'number' && changed['revision'] > read}
+      readOn={readOn}
+      bg="var(--mantine-color-body)"
+      pos="sticky"
+      top={64}
+      mah="45dvh"
+      tabIndex={0}
+      style={{ zIndex: 50, overflowY: 'auto' }}
+    />
+  );
+}

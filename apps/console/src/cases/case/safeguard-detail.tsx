@@ -1,0 +1,87 @@
+import { Anchor, Button, Fieldset, List, Spoiler, Stack, Text } from '@mantine/core';
+import { lazy, Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { useMe } from '../../shared/app/person.js';
+import { useRules } from '../../shared/rules/rules.js';
+import { useBecause } from '../travellers/who-travels.js';
+import { WORLD } from '../../countries/world/area.js';
+import type { Step } from './easiest-options.js';
+import { Lift } from './waiver.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
+import type { Reasons } from './safeguard-reasons.js';
+import { Way } from './safeguard-option.js';
+
+const Figures = lazy(() => import('../history/figures.js'));
+
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly open: OpenSafeguard;
+  readonly reasons: Reasons | undefined;
+  /** The shortest first. */
+  readonly ways: readonly (readonly Step[])[];
+}
+
+export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
+  const reviewed = reasons?.safeguards.find(({ code }) => code === open.code);
+  const { t } = useTranslation('case');
+  const becauseOf = useBecause(planned);
+  const { wordingOf } = useRules();
+  const [isWider, widen] = useState(false);
+  const because = reviewed?.because ?? [];
+  // The usual remedy asks for papers that may all be there.
+  const isFoundAgainst = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
+  const [shortest = [], ...others] = ways;
+  const { roles } = useMe();
+  const mayLift = isAuthority(roles) && open.lift !== null;
+  return (
+    <Stack gap="sm">
+      <Text>{wordingOf(open.code, 'question', open.question ?? '')}</Text>
+      <Text size="sm">{wordingOf(open.code, 'explanation', reviewed?.explanation)}</Text>
+      {because.length > 0 && (
+        <div>
+          <Text fw={600}>{t('safeguard.why')}</Text>
+          <List size="sm">
+            {[...new Set(because.map(becauseOf))].map((one) => (
+              <List.Item key={one}>{one}</List.Item>
+            ))}
+          </List>
+          {reasons !== undefined && (
+            <Suspense>
+              <Figures destination={reasons.destination} conditions={because.map(({ expression }) => expression)} />
+            </Suspense>
+          )}
+        </div>
+      )}
+      <Text fw={600}>{t('safeguard.way')}</Text>
+      {shortest.length === 0 ? (
+        <Text>{isFoundAgainst ? t('safeguard.finding') : wordingOf(open.code, 'remedy', open.nextStep)}</Text>
+      ) : (
+        <Way planned={planned} safeguard={open.code} way={shortest} />
+      )}
+      {others.length > 0 && !isWider && (
+        <Button variant="subtle" w="fit-content" onClick={() => widen(true)}>
+          {t('safeguard.other-ways')}
+        </Button>
+      )}
+      {isWider &&
+        others.map((way) => (
+          <Fieldset key={JSON.stringify(way)} legend={t('safeguard.instead')}>
+            <Way planned={planned} safeguard={open.code} way={way} />
+          </Fieldset>
+        ))}
+      {mayLift && <Lift planned={planned} open={open} />}
+      <Spoiler maxHeight={0} showLabel={t('safeguard.sources')} hideLabel={t('safeguard.hide-sources')}>
+        <Text size="sm" lang="en" dir="auto">
+          {open.code} · {open.source}
+        </Text>
+        {roles.some((role) => WORLD.roles.includes(role)) && (
+          <Anchor component={Link} href={`/rulebook/${open.code}`} size="sm">
+            {t('safeguard.rule')}
+          </Anchor>
+        )}
+      </Spoiler>
+    </Stack>
+  );
+}

@@ -1,0 +1,65 @@
+import { Alert, List, Stack, Text, Title } from '@mantine/core';
+import { lazy, Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useMe } from '../../shared/app/person.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import { Failed } from '../../shared/ui/loading.js';
+import { useHelpInDoubt } from './unconfirmed-support.js';
+import { BEFORE_DEPARTURE, helpStanding } from './planned-return.js';
+import type { PlannedReturn } from './planned-return.js';
+
+const ServiceChoice = lazy(() => import('../support/service-choice.js'));
+const FurtherService = lazy(() => import('../support/further-service.js'));
+const Matching = lazy(() => import('../support/matching.js'));
+const PartnerNotes = lazy(() => import('../support/partner-notes.js'));
+
+/** The form stands apart from the request: her word on tracing makes a revision, which has none until partners were asked. */
+export function Support({ planned }: { readonly planned: PlannedReturn }) {
+  const takesChoices = isAuthority(useMe().roles) && planned.state !== 'closed' && planned.state !== 'draft';
+  return (
+    <>
+      <Requested planned={planned} />
+      <Suspense>{takesChoices && <ServiceChoice key={planned.caseRef} planned={planned} />}</Suspense>
+    </>
+  );
+}
+
+/** What the person needs at the destination, and what of it a partner confirmed for the planned dates. */
+function Requested({ planned }: { readonly planned: PlannedReturn }) {
+  const { caseRef, support, state, facts } = planned;
+  const isSpokenWith = Array.isArray(facts['languages']) && facts['languages'].length > 0;
+  const { roles } = useMe();
+  const { t } = useTranslation(['case', 'terms']);
+  const doubts = useHelpInDoubt(planned);
+  if (support === null) return null;
+  return (
+    <section aria-labelledby="support">
+      <Title order={2} id="support" mb="xs">
+        {t('support.title')}
+      </Title>
+      <Text mb="xs">{t('support.asked', { count: support.partnersAsked })}</Text>
+      {!isSpokenWith && support.uncovered.length > 0 && isAuthority(roles) && (
+        <Alert color="yellow" mb="xs">
+          {t('support.no-language', { where: t('facts.title') })}
+        </Alert>
+      )}
+      <List>
+        {support.required.map((code) => (
+          <List.Item key={code}>
+            {t(`terms:${code}`)}: {t(`support.${helpStanding(support, code, doubts)}`)}
+          </List.Item>
+        ))}
+      </List>
+      <Failed queries={[doubts.query]} />
+      <Suspense>
+        <Stack mt="md">
+          {isAuthority(roles) && <PartnerNotes planned={planned} />}
+          {(isAuthority(roles) || roles.includes('monitor')) && (
+            <Matching caseRef={caseRef} isStuck={support.partnersAsked === 0 && support.uncovered.length > 0} />
+          )}
+          {isAuthority(roles) && BEFORE_DEPARTURE.has(state) && <FurtherService planned={planned} />}
+        </Stack>
+      </Suspense>
+    </section>
+  );
+}

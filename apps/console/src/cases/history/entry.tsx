@@ -1,0 +1,123 @@
+import { List, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../shared/api/schema.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useTitles } from '../../shared/ui/titles.js';
+import { useAccountName } from './account.js';
+import { CodeTitle } from './code-title.js';
+import { findingOf } from './finding.js';
+import { useKinds } from './kinds.js';
+
+export type Entry = components['schemas']['TimelineEntryDto'];
+
+/** What an entry is to a reader, where the kind of its act would mislead. */
+export function kindOf({ kind, changed }: Entry): string {
+  // A question with which a proposal was sent back is on record as what took its signature back.
+  if (kind === 'retract' && changed['reason'] === 'question') return 'question';
+  return kind === 'notify' && changed['understood'] === false ? 'not-understood' : kind;
+}
+
+/** What happened, in one sentence. */
+export function useEntryTitle(): (entry: Entry) => string {
+  const { t } = useTranslation('oversight');
+  const wordsOf = useKinds();
+  return (entry) => {
+    const found = findingOf(entry);
+    return found === undefined ? wordsOf(kindOf(entry)) : t(`found.${found}`);
+  };
+}
+
+const textOf = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value) : undefined);
+const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
+
+/** Nobody wrote reasons for these. */
+const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe'];
+
+/** What an entry changed, as far as it can be said in words: the rest is in the record. */
+function useChanges() {
+  const { t, i18n } = useTranslation(['history', 'terms', 'oversight', 'facts']);
+  const reasonOf = useReasons();
+  const causeOf = useCauses();
+  const titleOf = useTitles();
+  const accountName = useAccountName();
+  const { nameOf } = useFacts();
+  const known = (key: string): string | undefined => (i18n.exists(key, { ns: 'history' }) ? t(key as 'outcome.upheld') : undefined);
+  const consentIn = ({ code, given }: Entry['changed']): string[] =>
+    typeof code === 'string' && typeof given === 'boolean'
+      ? [`${t(`terms:${code as 'CN-01'}`)}: ${t(given ? 'oversight:consent.give' : 'oversight:consent.withdraw')}`]
+      : [];
+  const called = useOrganisations();
+  const dangerIn = ({ safety, retrafficking, action, organisation }: Entry['changed']): string[] => {
+    const hasSigns = retrafficking === 'suspected' || retrafficking === 'confirmed';
+    // "Not known" beside a sign would read as doubt about it.
+    const isSafetySaid = typeof safety === 'string' && safety !== 'safe' && !(hasSigns && safety === 'unknown');
+    return [
+      ...(hasSigns ? [`${t('oversight:report.signs')}: ${t(`terms:signs.${retrafficking}`)}`] : []),
+      ...(isSafetySaid ? [t(`terms:safety.${safety as 'harmed'}`)] : []),
+      ...(typeof action === 'string' && action !== 'none'
+        ? [`${t('oversight:report.action')}: ${t(`terms:action.${action as 'none'}`)}`]
+        : []),
+      ...(typeof organisation === 'string' ? [called(organisation)] : []),
+    ];
+  };
+  return ({ source, changed }: Entry): string[] => {
+    const [level, revision, outcome, check] = [changed['level'], changed['revision'], changed['outcome'], changed['kind']].map(textOf);
+    const parent = textOf(changed['parentReturn']);
+    const removed = textOf(changed['removedReturn']);
+    const people = [changed['officer'], changed['deputy'], changed['team']].flatMap((who) => textOf(who) ?? []);
+    return [
+      ...consentIn(changed),
+      ...(source === 'arrival' ? dangerIn(changed) : []),
+      ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
+      ...listOf(changed['causes']).map(causeOf),
+      ...HALTS_BY_ITSELF.filter((cause) => cause === changed['cause']).map(causeOf),
+      ...(check === undefined ? [] : [reasonOf(check)]),
+      ...(outcome === undefined ? [] : [known(`outcome.${outcome}`) ?? outcome]),
+      ...listOf(changed['services']).map((code) => titleOf(code)),
+      ...listOf(changed['kinds']).map((code) => reasonOf(code)),
+      ...people.map((who) => accountName(who)),
+      ...listOf(changed['happenedAgain']).map((fact) => `${t('facts:happenedAgain')}: ${nameOf(fact)}`),
+      ...[...listOf(changed['changed']), ...listOf(changed['asked'])].map((fact) => nameOf(fact)),
+      ...(parent === undefined ? [] : [t('parent', { reference: parent.slice(-8) })]),
+      ...(removed === undefined ? [] : [removed.slice(-8)]),
+      ...(revision === undefined ? [] : [t('revision', { revision })]),
+    ];
+  };
+}
+
+/** Who, when, what it changed, and why. */
+export function EntryDetail({ entry }: { readonly entry: Entry }) {
+  const { t } = useTranslation(['history', 'terms']);
+  const format = useFormat();
+  const changesOf = useChanges();
+  const accountName = useAccountName();
+  const { source, whose, recordedBy, happenedAt, reasons, answers, retractedBy } = entry;
+  const who = source === 'act' ? t(`terms:who.${whose as 'officer'}`) : t('terms:who.system');
+  const changes = changesOf(entry);
+  return (
+    <>
+      <Text size="sm" c="dimmed">
+        {[format.time(happenedAt), recordedBy === null || whose === 'system' ? who : `${who} (${accountName(recordedBy)})`].join(' · ')}
+      </Text>
+      {changes.length > 0 && <Text size="sm">{changes.join(' · ')}</Text>}
+      {reasons !== null && (
+        <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+          “{reasons}”
+        </Text>
+      )}
+      {answers !== null && answers.length > 0 && (
+        <List size="sm">
+          {answers.map(({ code, text }) => (
+            <List.Item key={code}>
+              {code === 'question' ? t('answer-to-question') : <CodeTitle code={code} />}: {text}
+            </List.Item>
+          ))}
+        </List>
+      )}
+      {retractedBy !== null && <Text size="sm">{t('taken-back')}</Text>}
+    </>
+  );
+}

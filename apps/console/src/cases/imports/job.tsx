@@ -1,0 +1,147 @@
+import { Anchor, Button, Group, List, Progress, Stack, Table, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link, useParams } from 'wouter';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Page } from '../../shared/ui/page.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { WideTable } from '../../shared/ui/wide-table.js';
+import { FirstRows } from './first-rows.js';
+import { useReasonOf } from './reason.js';
+import { RefusedRows } from './refused-rows.js';
+import { useWarning } from './warning.js';
+
+type Job = components['schemas']['JobDto'];
+const RUNNING: readonly Job['status'][] = ['queued', 'reading', 'applying'];
+const SEEN_EVERY_MS = 1_000;
+/** Every large file waits for a moment between its batches: that is nothing to tell. */
+const STANDS_STILL_MS = 15_000;
+
+function Counts({ rows }: Pick<Job, 'rows'>) {
+  const { t } = useTranslation('imports');
+  const format = useFormat();
+  return (
+    <List>
+      {(['read', 'accepted', 'known', 'refused', 'applied'] as const).map((key) => (
+        <List.Item key={key}>
+          {t(`rows.${key}`)}: <strong>{format.number(rows[key])}</strong>
+        </List.Item>
+      ))}
+    </List>
+  );
+}
+
+/** Every refused cell, by row and column, with the rule it broke. */
+function Refusals({ jobId }: { readonly jobId: string }) {
+  const reasonOf = useReasonOf();
+  const { t } = useTranslation('imports');
+  const refusals = api.useInfiniteQuery(
+    'get',
+    '/api/jobs/intake/{jobId}/refusals',
+    { params: { path: { jobId }, query: { limit: 50 } } },
+    BY_CURSOR,
+  );
+  return (
+    <section aria-labelledby="refused">
+      <Title order={2} id="refused" mb="xs">
+        {t('refused')}
+      </Title>
+      <RefusedRows jobId={jobId} />
+      <Loaded query={refusals}>
+        {({ pages }) => (
+          <WideTable label={t('refused')} head={[t('row'), t('column'), t('rule')]}>
+            {pages.flatMap(({ items }) =>
+              items.map(({ row, column, rule, detail }) => (
+                <Table.Tr key={`${row} ${column} ${rule}`}>
+                  <Table.Td>{row}</Table.Td>
+                  <Table.Td>{column}</Table.Td>
+                  <Table.Td>{reasonOf({ rule, detail })}</Table.Td>
+                </Table.Tr>
+              )),
+            )}
+          </WideTable>
+        )}
+      </Loaded>
+      {refusals.hasNextPage && (
+        <Button variant="default" loading={refusals.isFetchingNextPage} onClick={() => void refusals.fetchNextPage()}>
+          {t('more')}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+/** Both times are the server's: the clock of this device may be wrong. */
+function Standstill({ job: { waiting, changedAt } }: { readonly job: Job }) {
+  const { t } = useTranslation('imports');
+  const format = useFormat();
+  if (waiting === null || Date.parse(changedAt) - Date.parse(waiting.since) < STANDS_STILL_MS) return null;
+  return <Text role="status">{t('waiting', { since: format.time(waiting.since), part: waiting.for })}</Text>;
+}
+
+function Preview({ job }: { readonly job: Job }) {
+  const { jobId, status, rows, warnings } = job;
+  const { t } = useTranslation('imports');
+  const warningOf = useWarning();
+  const params = { path: { jobId } };
+  const apply = api.useMutation('post', '/api/jobs/intake/{jobId}/application');
+  const cancel = api.useMutation('post', '/api/jobs/intake/{jobId}/cancellation');
+  const error = apply.error ?? cancel.error;
+  const done = rows.accepted === 0 ? 100 : Math.round((100 * (rows.applied + rows.known)) / rows.accepted);
+  return (
+    <Stack>
+      <Text role="status" fw={600}>
+        {t(`status.${status as 'done'}`)}
+      </Text>
+      {status === 'applying' && <Progress value={done} aria-label={t('status.applying')} animated />}
+      <Standstill job={job} />
+      <Counts rows={rows} />
+      {warnings.length > 0 && (
+        <List size="sm">
+          {warnings.map((warning) => (
+            <List.Item key={warning}>{warningOf(warning)}</List.Item>
+          ))}
+        </List>
+      )}
+      {error !== null && <ProblemNotice error={error} isWrite />}
+      <Group>
+        {status === 'previewed' && rows.accepted > 0 && (
+          <Button loading={apply.isPending} onClick={() => apply.mutate({ params })}>
+            {t('apply', { count: rows.accepted })}
+          </Button>
+        )}
+        {(status === 'previewed' || status === 'applying') && (
+          <Button variant="default" loading={cancel.isPending} onClick={() => cancel.mutate({ params })}>
+            {t('cancel')}
+          </Button>
+        )}
+        {status === 'done' && (
+          <Anchor component={Link} href="/returns">
+            {t('to-list')}
+          </Anchor>
+        )}
+      </Group>
+      {status === 'previewed' && rows.accepted > 0 && <FirstRows jobId={jobId} />}
+      {rows.refused > 0 && <Refusals jobId={jobId} />}
+    </Stack>
+  );
+}
+
+/** What a file holds and what is refused of it; then, once somebody says so, how far its registration has come. */
+export function Screen() {
+  const { t } = useTranslation('imports');
+  const { jobId = '' } = useParams();
+  const job = api.useQuery(
+    'get',
+    '/api/jobs/intake/{jobId}',
+    { params: { path: { jobId } } },
+    { refetchInterval: ({ state: { data } }) => (data !== undefined && RUNNING.includes(data.status) ? SEEN_EVERY_MS : false) },
+  );
+  return (
+    <Page title={t('preview')}>
+      <Loaded query={job}>{(found) => <Preview job={found} />}</Loaded>
+    </Page>
+  );
+}

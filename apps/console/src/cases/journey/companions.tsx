@@ -1,0 +1,80 @@
+import { Button, Checkbox, Fieldset, Group, Stack, Text } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import type { Journey } from './legs.js';
+
+export type Relative = Pick<PlannedReturn, 'caseRef' | 'state'>;
+
+/** A tick outlives its box, as when a man is taken out of the family meanwhile: only who is still offered is booked. */
+export const chosenOf = (relatives: readonly Relative[], ticked: readonly string[]): string[] =>
+  relatives.map(({ caseRef }) => caseRef).filter((caseRef) => ticked.includes(caseRef));
+
+interface AlongProps {
+  readonly relatives: readonly Relative[];
+  readonly ticked: readonly string[];
+  readonly onChange: (ticked: readonly string[]) => void;
+}
+
+/** Nobody is ticked beforehand: a relative may be the one who must not know when she travels. */
+export function Along({ relatives, ticked, onChange }: AlongProps) {
+  const { t } = useTranslation(['journey', 'terms']);
+  if (relatives.length === 0) return null;
+  return (
+    <Fieldset legend={t('along')}>
+      <Stack gap="xs">
+        <Text size="sm">{t('along.means')}</Text>
+        {relatives.map(({ caseRef, state }) => (
+          <Checkbox
+            key={caseRef}
+            label={
+              <>
+                <bdi>{caseRef.slice(-8)}</bdi> ({t(`terms:state.${state}`)})
+              </>
+            }
+            checked={ticked.includes(caseRef)}
+            onChange={({ currentTarget }) =>
+              onChange(currentTarget.checked ? [...ticked, caseRef] : ticked.filter((other) => other !== caseRef))
+            }
+          />
+        ))}
+      </Stack>
+    </Fieldset>
+  );
+}
+
+interface TakeAlongProps {
+  readonly journey: Journey;
+  /** Who is not on it. */
+  readonly relatives: readonly Relative[];
+  readonly onDone: () => void;
+}
+
+export function TakeAlong({ journey: { journeyId, version, returns = [] }, relatives, onDone }: TakeAlongProps) {
+  const { t } = useTranslation('journey');
+  const [ticked, tick] = useState<readonly string[]>([]);
+  const change = api.useMutation('patch', '/api/journeys/{journeyId}', { onSuccess: onDone });
+  const params = { path: { journeyId }, header: { 'If-Match': `"${version}"` } };
+  const chosen = chosenOf(relatives, ticked);
+  return (
+    <Stack gap="xs">
+      <Along relatives={relatives} ticked={ticked} onChange={tick} />
+      <Text size="sm">{t('take-along.means')}</Text>
+      <Group>
+        <Button
+          disabled={chosen.length === 0}
+          loading={change.isPending}
+          onClick={() => change.mutate({ params, body: { returns: [...returns, ...chosen] } })}
+        >
+          {t('take-along')}
+        </Button>
+        <Button variant="subtle" onClick={onDone}>
+          {t('cancel')}
+        </Button>
+      </Group>
+      {change.error !== null && <ProblemNotice error={change.error} isWrite />}
+    </Stack>
+  );
+}

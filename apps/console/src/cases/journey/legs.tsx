@@ -1,0 +1,31 @@
+import { List, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../shared/api/schema.js';
+import { arrow, useFormat } from '../../shared/ui/format.js';
+
+export type Journey = components['schemas']['PlannedJourneyView'];
+
+export function Legs({ journey: { legs } }: { readonly journey: Journey }) {
+  const { t } = useTranslation('journey');
+  const format = useFormat();
+  return (
+    <List>
+      {legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact }) => (
+        <List.Item key={`${from} ${departsLocal}`}>
+          <Text>
+            {arrow(from, to)}: {format.local(departsLocal)} – {format.local(arrivesLocal)} ({carrier})
+          </Text>
+          <Text size="sm">
+            {t('received-by')} {contact.name !== null && `${contact.name}, `}
+            {contact.organisation}
+            {contact.phone !== null && (
+              <>
+                , <bdi>{contact.phone}</bdi>
+              </>
+            )}
+          </Text>
+        </List.Item>
+      ))}
+    </List>
+  );
+}

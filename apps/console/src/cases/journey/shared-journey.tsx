@@ -1,0 +1,57 @@
+import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import type { Journey } from './legs.js';
+
+/** Who else is on a journey: to rebook it for one gives all of them the new flight. */
+export function Others({ others, canChange }: { readonly others: readonly string[]; readonly canChange: boolean }) {
+  const { t } = useTranslation('journey');
+  if (others.length === 0) return null;
+  return (
+    <div>
+      <Group gap="xs">
+        <Text>{t('others')}</Text>
+        {others.map((caseRef) => (
+          <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`}>
+            <bdi>{caseRef.slice(-8)}</bdi>
+          </Anchor>
+        ))}
+      </Group>
+      {canChange && <Text fw={600}>{t('others.concerned')}</Text>}
+    </div>
+  );
+}
+
+interface TakeOffProps {
+  readonly journey: Journey;
+  /** Who stays on it. */
+  readonly others: readonly string[];
+  readonly onDone: () => void;
+}
+
+export function TakeOff({ journey: { journeyId, version }, others, onDone }: TakeOffProps) {
+  const { t } = useTranslation('journey');
+  const change = api.useMutation('patch', '/api/journeys/{journeyId}', { onSuccess: onDone });
+  const params = { path: { journeyId }, header: { 'If-Match': `"${version}"` } };
+  return (
+    <Stack gap="xs">
+      <Text role="status">{t('take-off.means')}</Text>
+      <Group>
+        <Button
+          color="red"
+          variant="outline"
+          loading={change.isPending}
+          onClick={() => change.mutate({ params, body: { returns: [...others] } })}
+        >
+          {t('take-off')}
+        </Button>
+        <Button variant="subtle" onClick={onDone}>
+          {t('cancel')}
+        </Button>
+      </Group>
+      {change.error !== null && <ProblemNotice error={change.error} isWrite />}
+    </Stack>
+  );
+}

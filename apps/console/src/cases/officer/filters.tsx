@@ -1,0 +1,132 @@
+import { Button, Group, NativeSelect, Paper, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { useCountries } from '../../shared/ui/countries.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { filterOf, isAuthority, isSame, returnFilterOf } from './worklist-filter.js';
+import type { Filter } from './worklist-filter.js';
+
+interface Props {
+  readonly filter: Filter;
+  readonly change: (filter: Filter) => void;
+}
+
+/** Filters that somebody named, on every device where they sign in. */
+function Saved({ filter, change }: Props) {
+  const { t } = useTranslation('officer');
+  const saved = api.useQuery('get', '/api/returns/saved-filters');
+  const save = api.useMutation('post', '/api/returns/saved-filters');
+  const drop = api.useMutation('delete', '/api/returns/saved-filters/{savedFilterId}');
+  const [name, setName] = useState('');
+  const items = saved.data?.items ?? [];
+  const current = items.find((kept) => isSame(filterOf(kept.filter), filter));
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        save.mutate({ body: { name, filter: returnFilterOf(filter) } }, { onSuccess: () => setName('') });
+      }}
+    >
+      <Group align="flex-end">
+        {items.length > 0 && (
+          <NativeSelect
+            label={t('worklist.saved')}
+            value={current?.savedFilterId ?? ''}
+            data={[{ value: '', label: '' }, ...items.map((kept) => ({ value: kept.savedFilterId, label: kept.name }))]}
+            onChange={({ currentTarget: { value } }) => {
+              const chosen = items.find(({ savedFilterId }) => savedFilterId === value);
+              if (chosen !== undefined) change(filterOf(chosen.filter));
+            }}
+          />
+        )}
+        {current === undefined ? (
+          <>
+            <TextInput
+              label={t('worklist.save-as')}
+              required
+              maxLength={60}
+              value={name}
+              onChange={({ currentTarget }) => setName(currentTarget.value)}
+            />
+            <Button type="submit" variant="default" loading={save.isPending}>
+              {t('worklist.save')}
+            </Button>
+          </>
+        ) : (
+          <Button
+            variant="default"
+            loading={drop.isPending}
+            onClick={() => drop.mutate({ params: { path: { savedFilterId: current.savedFilterId } } })}
+          >
+            {t('worklist.drop')}
+          </Button>
+        )}
+      </Group>
+      {(save.error ?? drop.error) !== null && <ProblemNotice error={save.error ?? drop.error} isWrite />}
+    </form>
+  );
+}
+
+export default function Filters({ filter, change }: Props) {
+  const { t } = useTranslation('officer');
+  const { roles } = useMe();
+  const { view, country = '', team = '', responsible, travelFrom = '', travelUntil = '' } = filter;
+  const countries = useCountries();
+  const set = (key: Exclude<keyof Filter, 'view'>, value: string): void => {
+    const others = Object.fromEntries(Object.entries(filter).filter(([name]) => name !== key)) as unknown as Filter;
+    change(value === '' ? others : { ...others, [key]: value });
+  };
+  return (
+    <Paper withBorder p="md">
+      <Stack>
+        <SimpleGrid cols={{ base: 1, sm: 3 }}>
+          <NativeSelect
+            label={t('register.destinationCountry')}
+            value={country}
+            data={[{ value: '', label: t('worklist.anywhere') }, ...countries]}
+            onChange={({ currentTarget }) => set('country', currentTarget.value)}
+          />
+          <TextInput
+            type="date"
+            label={t('worklist.from')}
+            value={travelFrom}
+            onChange={({ currentTarget }) => set('travelFrom', currentTarget.value)}
+          />
+          <TextInput
+            type="date"
+            label={t('worklist.until')}
+            value={travelUntil}
+            onChange={({ currentTarget }) => set('travelUntil', currentTarget.value)}
+          />
+          {isAuthority(roles) && (
+            <>
+              <TextInput
+                label={t('worklist.team')}
+                value={team}
+                maxLength={64}
+                onChange={({ currentTarget }) => set('team', currentTarget.value)}
+              />
+              <NativeSelect
+                label={t('responsible.title')}
+                value={responsible ?? ''}
+                data={[
+                  { value: '', label: t('view.all') },
+                  { value: 'me', label: t('worklist.mine') },
+                ]}
+                onChange={({ currentTarget }) => set('responsible', currentTarget.value)}
+              />
+            </>
+          )}
+        </SimpleGrid>
+        <Group>
+          <Button variant="default" onClick={() => change({ view })}>
+            {t('worklist.clear')}
+          </Button>
+        </Group>
+        <Saved filter={filter} change={change} />
+      </Stack>
+    </Paper>
+  );
+}

@@ -1,0 +1,22 @@
+import type { Area } from '../../shared/app/area.js';
+import { queryOf } from '../officer/worklist-filter.js';
+
+/** Who watches over a return without deciding it: monitors, and those who stand by the person. */
+export const OVERSIGHT: Area = {
+  folder: 'oversight',
+  roles: ['monitor', 'representative', 'guardian', 'counsellor', 'identifier'],
+  guide: true,
+  guideFor: {
+    'guide.why': ['monitor', 'representative', 'guardian'],
+    'guide.hold': ['monitor', 'representative', 'guardian', 'counsellor'],
+  },
+  screens: [
+    {
+      path: '/returns',
+      menu: 'menu.returns',
+      load: () => import('../officer/worklist.js'),
+      asks: [{ path: '/api/returns', query: queryOf({ view: 'mine' }) }],
+    },
+    { path: '/returns/:caseRef', load: () => import('./case.js'), words: ['officer', 'case'], asks: [{ path: '/api/returns/{caseRef}' }] },
+  ],
+};

@@ -1,0 +1,30 @@
+import { Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { Files, Records } from '../case/records.js';
+import { useFacts } from '../../shared/facts/facts.js';
+
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly readsFile: boolean;
+  readonly isOver: boolean;
+}
+
+/** Whoever reads the file sees every record and the scans; others what they filed themselves, which the authority cannot take back. */
+export default function Papers({ planned, readsFile, isOver }: Props) {
+  const { t } = useTranslation('case');
+  const { whoOf } = useFacts();
+  const { evidence, ownEvidence } = planned;
+  const records = evidence.filter(({ evidenceId }) => readsFile || ownEvidence.includes(evidenceId));
+  if (!readsFile && records.length === 0) return null;
+  return (
+    <section aria-labelledby="papers">
+      <Title order={2} id="papers" mb="xs">
+        {t('documents.title')}
+      </Title>
+      {records.length === 0 && <Text>{t('documents.none')}</Text>}
+      <Records planned={planned} records={records} changeable={isOver ? [] : ownEvidence} issuerOf={(_, role) => ` · ${whoOf(role)}`} />
+      {readsFile && <Files planned={planned} />}
+    </section>
+  );
+}

@@ -1,0 +1,38 @@
+import { Paper, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { TakeBack } from './retraction.js';
+
+/** Objections of the reader's side that stand: nobody else takes them back. */
+export function OwnObjections({ planned: { caseRef, objections } }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'oversight']);
+  const format = useFormat();
+  const own = objections.flatMap(({ ownActId, stands, ...said }) => (ownActId !== null && stands ? [{ actId: ownActId, ...said }] : []));
+  if (own.length === 0) return null;
+  return (
+    <section aria-labelledby="own-objections">
+      <Title order={2} id="own-objections" mb="xs">
+        {t('objection.title')}
+      </Title>
+      <Stack>
+        {own.map(({ actId, lodgedAt, grounds, outcome }) => (
+          <Paper key={actId} withBorder p="sm">
+            <Stack gap="xs">
+              <Text size="sm" c="dimmed">
+                {format.time(lodgedAt)} · {t(`objection.${outcome ?? 'open'}`)}
+              </Text>
+              <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds ?? <strong>{t('stop.unreadable')}</strong>}</Text>
+              <TakeBack
+                caseRef={caseRef}
+                actId={actId}
+                action={t('oversight:object.take-back')}
+                explained={t('oversight:object.take-back-explained')}
+              />
+            </Stack>
+          </Paper>
+        ))}
+      </Stack>
+    </section>
+  );
+}

@@ -1,0 +1,158 @@
+import { List, Text, Title } from '@mantine/core';
+import type { components } from '../../shared/api/schema.js';
+import type { Journey } from '../journey/legs.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import type { Words } from './words.js';
+
+export interface LetterContent {
+  readonly planned: PlannedReturn;
+  readonly letter: components['schemas']['DecisionLetterView'];
+  /** null: none is planned that she could take. */
+  readonly journey: Journey | null;
+  /** What people call the authority. */
+  readonly authority: string;
+  /** Why, in the language of the person, as whoever hands over the letter had it translated; empty: nobody has. */
+  readonly translated: string;
+  /** Of the person; empty where nobody recorded one. */
+  readonly name: string;
+  /** The one about the journey crosses the border with her: it says nothing of why she is helped, or how (SG-41). */
+  readonly about: 'decision' | 'journey';
+}
+
+interface WhyProps {
+  readonly words: Words;
+  readonly letter: LetterContent['letter'];
+  /** Empty: the words of those who decided are as they wrote them. */
+  readonly translated: string;
+}
+
+function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
+  const reasons = translated === '' ? letter.reasons : [translated];
+  return (
+    <>
+      <Title order={3}>{t('why')}</Title>
+      {letter.suspendedBecause.length > 0 && (
+        <List>
+          {letter.suspendedBecause.map((code) => (
+            <List.Item key={code}>{cause(code)}</List.Item>
+          ))}
+        </List>
+      )}
+      {letter.outcome !== 'suspended' && (
+        <>
+          {reasons.map((text) => (
+            <Text key={text} component="blockquote" m={0} style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }} dir="auto">
+              “{text}”
+            </Text>
+          ))}
+          {translated === '' && <Text size="sm">{t('their-words')}</Text>}
+        </>
+      )}
+      {letter.openSafeguards.length > 0 && (
+        <>
+          <Text>{t('stands')}</Text>
+          <List>
+            {letter.openSafeguards.map((code) => (
+              <List.Item key={code}>{term(code)}</List.Item>
+            ))}
+          </List>
+        </>
+      )}
+    </>
+  );
+}
+
+/** Each leg with whoever waits at its end: on the way she has nothing else by which to know them. */
+function Legs({ words: { t, time, way }, journey }: { readonly words: Words; readonly journey: Journey }) {
+  return (
+    <List>
+      {journey.legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact: { name, organisation, phone } }) => (
+        <List.Item key={from + departsLocal}>
+          {t('leg', { way: way(from, to), carrier, departs: time(departsLocal), arrives: time(arrivesLocal) })}
+          <br />
+          {name === null ? t('arrival-later') : t('arrival-by', { name, organisation })} <bdi>{phone}</bdi>
+        </List.Item>
+      ))}
+    </List>
+  );
+}
+
+function Arrival({ words, letter, journey }: { readonly words: Words } & Pick<LetterContent, 'letter' | 'journey'>) {
+  const { t, term } = words;
+  return (
+    <>
+      {journey !== null && (
+        <>
+          <Title order={3}>{t('journey')}</Title>
+          <Legs words={words} journey={journey} />
+        </>
+      )}
+      <Title order={3}>{t('arrival')}</Title>
+      {journey === null && <Text>{t('arrival-later')}</Text>}
+      {letter.receivedBy !== null && (
+        <Text>{t('received-by', { organisation: letter.receivedBy.name ?? letter.receivedBy.organisation })}</Text>
+      )}
+      {letter.services.length > 0 && (
+        <>
+          <Text>{t('services')}</Text>
+          <List>
+            {letter.services.map((code) => (
+              <List.Item key={code}>{term(code)}</List.Item>
+            ))}
+          </List>
+        </>
+      )}
+    </>
+  );
+}
+
+/** By when: as a day, since nobody who reads this knows on which days the authority works. */
+function ToObject({
+  words: { t, day },
+  letter: { objectionWorkingDays: count },
+  time: { lastDay, ifToldOn },
+}: {
+  readonly words: Words;
+  readonly letter: LetterContent['letter'];
+  readonly time: components['schemas']['TimeToObjectView'];
+}) {
+  const until = day(lastDay);
+  return (
+    <>
+      <Text>{ifToldOn === null ? t('object.until', { until }) : t('object.if-told', { count, today: day(ifToldOn), until })}</Text>
+      <Text>{t('object.approved')}</Text>
+    </>
+  );
+}
+
+/** What was decided, why, what stands, how to object and by when, who waits at arrival: in plain words, in one language. */
+export function Letter({ words, content }: { readonly words: Words; readonly content: LetterContent }) {
+  const { t, day, country, language, direction } = words;
+  const { planned, letter, journey, name, about, authority, translated } = content;
+  const { outcome } = letter;
+  const place = planned.facts['destinationCountry'];
+  // What was approved before a revision may have been another country.
+  const isAsDecided = about === 'journey' || !letter.suspendedBecause.includes('revised');
+  const to = isAsDecided && typeof place === 'string' && place !== 'unknown' ? country(place) : t('destination');
+  const isOwnWish = ['voluntary', 'assisted-voluntary'].some((basis) => basis === planned.facts['returnBasis']);
+  return (
+    <article lang={language} dir={direction} className="paper">
+      <Text size="sm">{t('reference', { reference: planned.caseRef.slice(-8), authority })}</Text>
+      <Title order={2}>{t(about === 'journey' ? 'title.journey' : `title.${outcome}`)}</Title>
+      {name !== '' && <Text>{t('dear', { name })}</Text>}
+      <Text>{about === 'journey' ? t('what.journey', { to }) : t(`what.${outcome}`, { to, day: day(letter.decidedAt) })}</Text>
+      {about === 'decision' && <Why words={words} letter={letter} translated={translated} />}
+      {about === 'decision' && outcome === 'approved' && <Arrival words={words} letter={letter} journey={journey} />}
+      {about === 'journey' && journey !== null && <Legs words={words} journey={journey} />}
+      <Title order={3}>{t('object')}</Title>
+      {letter.timeToObject === null ? (
+        <Text>{t('object.other')}</Text>
+      ) : (
+        <ToObject words={words} letter={letter} time={letter.timeToObject} />
+      )}
+      {outcome === 'approved' && isOwnWish && <Text>{t('change-mind')}</Text>}
+      <Text fw={600}>{t('danger')}</Text>
+      <Text fw={600}>{t(about === 'journey' ? 'on-the-way' : 'keep-private')}</Text>
+    </article>
+  );
+}

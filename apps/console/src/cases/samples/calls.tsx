@@ -1,0 +1,53 @@
+import { Anchor, List, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useAllPages } from '../../shared/ui/all-pages.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+
+/** After a page of so many there may be another. */
+const FULL_PAGE = 100;
+
+/** What was asked for and has not come yet, the oldest first. */
+export function Calls({ title }: { readonly title: string }) {
+  const { t } = useTranslation('samples');
+  const format = useFormat();
+  const waiting = api.useInfiniteQuery(
+    'get',
+    '/api/document-calls',
+    { params: { query: {} } },
+    {
+      pageParamName: 'after',
+      initialPageParam: null,
+      getNextPageParam: ({ items }) => items.at(FULL_PAGE - 1)?.callId,
+      select: ({ pages }) => pages.flatMap(({ items }) => items),
+    },
+  );
+  useAllPages(waiting);
+  return (
+    <section aria-labelledby="calls">
+      <Title order={2} id="calls" mb="xs">
+        {title}
+      </Title>
+      <Loaded query={waiting}>
+        {(items) =>
+          items.length === 0 ? (
+            <Text c="dimmed">{t('calls.none')}</Text>
+          ) : (
+            <List>
+              {items.map(({ callId, caseRef, dueAt, overdue }) => (
+                <List.Item key={callId}>
+                  <Anchor component={Link} href={`/returns/${caseRef}`}>
+                    {t('case', { reference: caseRef.slice(-8) })}
+                  </Anchor>{' '}
+                  · {t(overdue ? 'overdue' : 'due', { when: format.day(dueAt) })}
+                </List.Item>
+              ))}
+            </List>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

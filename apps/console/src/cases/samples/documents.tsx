@@ -1,0 +1,44 @@
+import { Anchor, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { CallForm } from './call-form.js';
+
+/** The records of a case as a monitor sees them, and the copies that were asked for. */
+export function Documents({ planned }: { readonly planned: components['schemas']['ReturnView'] }) {
+  const { caseRef, evidence } = planned;
+  const { t } = useTranslation('samples');
+  const { nameOf, whoOf } = useFacts();
+  const format = useFormat();
+  const { data } = api.useQuery('get', '/api/returns/{caseRef}/document-calls', { params: { path: { caseRef } } });
+  const callFor = (evidenceId: string) => data?.items.find((call) => call.evidenceId === evidenceId);
+  return (
+    <section aria-labelledby="documents">
+      <Title order={2} id="documents" mb="xs">
+        {t('documents')}
+      </Title>
+      {evidence.length === 0 && <Text c="dimmed">{t('documents.none')}</Text>}
+      <ul className="entries">
+        {evidence.map(({ evidenceId, kind, issuerRole, validFrom }) => {
+          const call = callFor(evidenceId);
+          return (
+            <li key={evidenceId}>
+              <span>
+                {nameOf(kind)} · {whoOf(issuerRole)} · {format.day(validFrom)}
+              </span>
+              {call === undefined && <CallForm caseRef={caseRef} evidenceId={evidenceId} name={nameOf(kind)} />}
+              {call?.suppliedAt === null && <Text size="sm">{t(call.overdue ? 'overdue' : 'due', { when: format.day(call.dueAt) })}</Text>}
+              {typeof call?.suppliedAt === 'string' && (
+                <Anchor href={`/api/returns/${caseRef}/document-calls/${call.callId}/copy?purpose=oversight&show=true`} target="_blank">
+                  {t('copy')}
+                </Anchor>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,120 @@
+import { Anchor, Button, Code, Group, List, NumberInput, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { CallForm } from './call-form.js';
+
+type Month = components['schemas']['SampleMonthView'];
+
+const USUAL_SIZE = 20;
+
+/** Numbers that nobody here could know before: with them the sample is drawn, once. */
+function DrawForm({ month }: { readonly month: string }) {
+  const { t } = useTranslation('samples');
+  const [nonce, setNonce] = useState('');
+  const [size, setSize] = useState(USUAL_SIZE);
+  const draw = api.useMutation('post', '/api/document-samples/{month}/draw');
+  return (
+    <form
+      aria-label={t('draw')}
+      onSubmit={(event) => {
+        event.preventDefault();
+        draw.mutate({ params: { path: { month } }, body: { nonce, size } });
+      }}
+    >
+      <Stack maw={480}>
+        <TextInput
+          label={t('nonce')}
+          description={t('nonce.explained')}
+          required
+          minLength={8}
+          maxLength={200}
+          value={nonce}
+          error={fieldError(draw.error, '#/nonce')}
+          onChange={({ currentTarget }) => setNonce(currentTarget.value)}
+        />
+        <NumberInput
+          label={t('size')}
+          hideControls
+          min={1}
+          max={200}
+          allowDecimal={false}
+          value={size}
+          error={fieldError(draw.error, '#/size')}
+          onChange={(value) => setSize(Number(value))}
+        />
+        {draw.error !== null && <ProblemNotice error={draw.error} isWrite />}
+        <Button type="submit" w="fit-content" loading={draw.isPending}>
+          {t('draw')}
+        </Button>
+      </Stack>
+    </form>
+  );
+}
+
+function Drawn({ month }: { readonly month: string }) {
+  const { t } = useTranslation('samples');
+  const { nameOf, whoOf } = useFacts();
+  const format = useFormat();
+  const sample = api.useQuery('get', '/api/document-samples/{month}', { params: { path: { month } } });
+  return (
+    <Loaded query={sample}>
+      {({ records, seed, secret, nonce }) => (
+        <>
+          <List spacing="xs">
+            {records.map(({ evidenceId, caseRef, kind, issuerRole, files }) => (
+              <List.Item key={evidenceId}>
+                <Anchor component={Link} href={`/returns/${caseRef}`}>
+                  {t('case', { reference: caseRef.slice(-8) })}
+                </Anchor>{' '}
+                · {nameOf(kind)} · {whoOf(issuerRole)} · {t('files', { count: format.number(files) })}{' '}
+                <CallForm caseRef={caseRef} evidenceId={evidenceId} name={`${nameOf(kind)}, ${caseRef.slice(-8)}`} />
+              </List.Item>
+            ))}
+          </List>
+          <Text size="sm" mt="xs">
+            {t('proof')}
+          </Text>
+          <Code block tabIndex={0} style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+            {[nonce, secret, seed].join('\n')}
+          </Code>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+/** A month that is over: how many records there were, and the monitor's own draw of them. */
+export function MonthCard({ month: { month: first, population, draw } }: { readonly month: Month }) {
+  const { t, i18n } = useTranslation('samples');
+  const format = useFormat();
+  const [isOpen, setOpen] = useState(false);
+  const month = first.slice(0, 7);
+  const name = new Intl.DateTimeFormat(i18n.language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(first));
+  return (
+    <Paper withBorder p="sm" component="li">
+      <Group justify="space-between">
+        <Stack gap={2}>
+          <Text fw={600}>{name}</Text>
+          <Text size="sm" c="dimmed">
+            {t('population', { count: format.number(population) })}
+            {draw !== null && ` · ${t('drawn', { count: format.number(draw.size), when: format.day(draw.drawnAt) })}`}
+          </Text>
+        </Stack>
+        {!isOpen && population > 0 && (
+          <Button variant="default" aria-label={`${t(draw === null ? 'draw' : 'show')}: ${name}`} onClick={() => setOpen(true)}>
+            {t(draw === null ? 'draw' : 'show')}
+          </Button>
+        )}
+      </Group>
+      {isOpen && (draw === null ? <DrawForm month={month} /> : <Drawn month={month} />)}
+    </Paper>
+  );
+}

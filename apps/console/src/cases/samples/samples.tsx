@@ -1,0 +1,39 @@
+import { Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Page } from '../../shared/ui/page.js';
+import { Calls } from './calls.js';
+import { MonthCard } from './month.js';
+import { Signs } from './warning-signs.js';
+
+/** A monitor's look behind the records: a sample that nobody chose, signs that something was only ticked off, and what was asked for. */
+export function Screen() {
+  const { t } = useTranslation('samples');
+  const months = api.useQuery('get', '/api/document-samples');
+  return (
+    <Page title={t('menu')}>
+      <Calls title={t('calls')} />
+      <section aria-labelledby="months">
+        <Title order={2} id="months" mb="xs">
+          {t('months')}
+        </Title>
+        <Text mb="xs">{t('months.explained')}</Text>
+        <Loaded query={months}>
+          {({ items }) =>
+            items.length === 0 ? (
+              <Text c="dimmed">{t('months.none')}</Text>
+            ) : (
+              <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
+                {items.map((month) => (
+                  <MonthCard key={month.month} month={month} />
+                ))}
+              </Stack>
+            )
+          }
+        </Loaded>
+      </section>
+      <Signs />
+    </Page>
+  );
+}

@@ -1,0 +1,43 @@
+import { Anchor, List, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+
+const MOST_CASES = 5;
+
+/** Records that look as if somebody had only ticked a box: a reason to look, and no proof. */
+export function Signs() {
+  const { t } = useTranslation('samples');
+  const format = useFormat();
+  const signs = api.useQuery('get', '/api/document-samples/signs', { params: { query: {} } });
+  return (
+    <section aria-labelledby="signs">
+      <Title order={2} id="signs" mb="xs">
+        {t('signs')}
+      </Title>
+      <Text mb="xs">{t('signs.explained')}</Text>
+      <Loaded query={signs}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Text c="dimmed">{t('signs.none')}</Text>
+          ) : (
+            <List spacing="xs">
+              {items.map(({ sign, subject, cases, caseRefs }) => (
+                <List.Item key={sign + subject}>
+                  {t(`sign.${sign as 'same-file'}`, { count: format.number(cases) })}:{' '}
+                  {caseRefs.slice(0, MOST_CASES).map((caseRef) => (
+                    <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`} me="xs">
+                      {caseRef.slice(-8)}
+                    </Anchor>
+                  ))}
+                </List.Item>
+              ))}
+            </List>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+import { Button, Group, NativeSelect, Stack, Text } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useMe } from '../../shared/app/person.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+/** Partners that must not come near this person (domain reference 8.4): any officer keeps one away, a senior officer undoes a mistake. */
+export function BarredPartners({ matching }: { readonly matching: components['schemas']['MatchingView'] }) {
+  const { t } = useTranslation('support');
+  const { roles } = useMe();
+  const [chosen, choose] = useState('');
+  const bar = api.useMutation('post', '/api/support-requests/{id}/bar');
+  const admit = api.useMutation('post', '/api/support-requests/{id}/bar/end');
+  const params = { path: { id: matching.supportRequestId } };
+  const others = new Map([...matching.partners, ...matching.excluded].map(({ partnerId, name }) => [partnerId, name]));
+  const error = bar.error ?? admit.error;
+  return (
+    <Stack gap="xs">
+      {matching.barred.map(({ partnerId, name }) => (
+        <Group key={partnerId}>
+          <Text>
+            <strong>{name}</strong>: {t('bar.stands')}
+          </Text>
+          {roles.includes('senior-officer') && (
+            <Button
+              size="xs"
+              variant="default"
+              aria-label={`${t('bar.end')}: ${name}`}
+              loading={admit.isPending}
+              onClick={() => admit.mutate({ params, body: { partnerId } })}
+            >
+              {t('bar.end')}
+            </Button>
+          )}
+        </Group>
+      ))}
+      {isAuthority(roles) && others.size > 0 && (
+        <form
+          aria-label={t('bar')}
+          onSubmit={(event) => {
+            event.preventDefault();
+            bar.mutate({ params, body: { partnerId: chosen } }, { onSuccess: () => choose('') });
+          }}
+        >
+          <Stack gap="xs" maw={560}>
+            <NativeSelect
+              required
+              label={t('bar.which')}
+              description={t('bar.explained')}
+              value={chosen}
+              data={[{ value: '', label: '' }, ...[...others].map(([value, label]) => ({ value, label }))]}
+              onChange={({ currentTarget }) => choose(currentTarget.value)}
+            />
+            <Button type="submit" variant="outline" color="red" w="fit-content" loading={bar.isPending}>
+              {t('bar')}
+            </Button>
+          </Stack>
+        </form>
+      )}
+      {error !== null && <ProblemNotice error={error} isWrite />}
+    </Stack>
+  );
+}

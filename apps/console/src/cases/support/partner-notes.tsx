@@ -1,0 +1,123 @@
+import { Alert, Button, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { isWithin, movedTo } from './other-days.js';
+import { useRequestOf } from './request-of.js';
+
+type Note = components['schemas']['AuthorityNoteDto'];
+type Answer = components['schemas']['NoteAnswerDto']['answer'];
+
+const proposedBy = ({ coversFrom, coversTo }: Note) => ({ from: coversFrom ?? '', until: coversTo ?? '' });
+
+const isForFewer = ({ persons: taken }: Note, { persons }: PlannedReturn): boolean => taken !== null && taken < persons.length;
+
+/** What can be said now. No return is moved to days that are past, nor for a partner that cannot take everybody. */
+function answersTo(note: Note, planned: PlannedReturn): readonly Answer[] {
+  const isOpen = note.state === 'open';
+  if (note.kind === 'question') return isOpen ? ['yes', 'no', 'not-known'] : [];
+  // What is accepted is promised only once the return is moved: until then somebody still has to do that.
+  const isWaiting = isOpen || (note.state === 'accepted' && !isWithin(planned.travelWindow, proposedBy(note)));
+  const isPast = proposedBy(note).until < new Date().toISOString().slice(0, 10);
+  return [
+    ...(isWaiting && !isPast && !isForFewer(note, planned) ? (['accepted'] as const) : []),
+    ...(isOpen ? (['refused'] as const) : []),
+  ];
+}
+
+interface NoteProps {
+  readonly planned: PlannedReturn;
+  readonly requestId: string;
+  readonly note: Note;
+  readonly onDone: () => void;
+}
+
+function OneNote({ planned, requestId, note, onDone }: NoteProps) {
+  const { t } = useTranslation(['support', 'terms']);
+  const format = useFormat();
+  const revise = api.useMutation('patch', '/api/returns/{caseRef}');
+  const answer = api.useMutation('post', '/api/support-requests/{id}/notes/{noteId}/answer');
+  const { caseRef, revision, travelWindow } = planned;
+  const proposed = proposedBy(note);
+  const said =
+    note.question === null
+      ? [t('notes.other-dates', { from: format.day(proposed.from), until: format.day(proposed.until) })]
+      : [t(`terms:question.${note.question}` as 'terms:question.funding')];
+  if (isForFewer(note, planned)) said.push(t('notes.fewer', { count: note.persons ?? 0 }));
+  const say = async (word: Answer): Promise<void> => {
+    // First the days: the partner is told yes only when they are moved.
+    if (word === 'accepted' && !isWithin(travelWindow, proposed)) {
+      const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
+      await revise.mutateAsync({ params, body: { travelWindow: movedTo(travelWindow, proposed) } });
+    }
+    if (note.state === 'open')
+      await answer.mutateAsync({ params: { path: { id: requestId, noteId: note.noteId } }, body: { answer: word } });
+    onDone();
+  };
+  const error = revise.error ?? answer.error;
+  return (
+    <Paper component="li" withBorder p="sm">
+      <Text>{said.join(' ')}</Text>
+      <Group gap="xs" mt="xs">
+        {answersTo(note, planned).map((word) => (
+          <Button
+            key={word}
+            size="xs"
+            variant="default"
+            loading={revise.isPending || answer.isPending}
+            aria-label={`${said.join(' ')} ${t(`notes.${word}`)}`}
+            onClick={() => void say(word).catch(() => undefined)} // shown below
+          >
+            {t(`notes.${word}`)}
+          </Button>
+        ))}
+      </Group>
+      {error !== null && <ProblemNotice error={error} isWrite />}
+    </Paper>
+  );
+}
+
+/** What partners ask, or propose instead, before they promise anything: while it waits, so do they. */
+export default function PartnerNotes({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['support', 'terms']);
+  const { requestId, error } = useRequestOf(planned.caseRef);
+  const notes = api.useQuery(
+    'get',
+    '/api/support-requests/{id}/notes',
+    { params: { path: { id: requestId ?? '' } } },
+    { enabled: requestId !== undefined },
+  );
+  const open = (notes.data?.items ?? []).filter((note) => answersTo(note, planned).length > 0);
+  // That nobody asks anything is said only by whoever knows it.
+  if (error !== null || notes.error !== null) return <ProblemNotice error={error ?? notes.error} />;
+  if (requestId === undefined || notes.data === undefined) return null;
+  const { conditions } = notes.data;
+  return (
+    <>
+      {conditions.length > 0 && (
+        <Alert color="yellow" role="note" title={t('conditions')}>
+          <List>
+            {conditions.map((condition) => (
+              <List.Item key={condition}>{t(`terms:condition.${condition}`)}</List.Item>
+            ))}
+          </List>
+        </Alert>
+      )}
+      {open.length > 0 && (
+        <section aria-labelledby="notes">
+          <Title order={3} id="notes" mb="xs">
+            {t('notes.title')}
+          </Title>
+          <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
+            {open.map((note) => (
+              <OneNote key={note.noteId} planned={planned} requestId={requestId} note={note} onDone={() => void notes.refetch()} />
+            ))}
+          </Stack>
+        </section>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+import { Alert, Button, Group, NativeSelect, TextInput, Title } from '@mantine/core';
+import { FAMILY_TRACING, SERVICES } from '@safeguard/vocabulary/services';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useMe } from '../../shared/app/person.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { BEFORE_DEPARTURE } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+
+type Choice = components['schemas']['ServiceChoiceDto'];
+
+const CHOICES = ['accepted', 'declined-after-counselling', 'undecided'] as const;
+const ALL = Object.keys(SERVICES) as readonly Choice['service'][];
+
+/**
+ * Support is offered, not imposed: what the person wants of it is recorded service by service. A counsellor, who is not told what this
+ * person needs, finds all there are. Once she has left, or does not go, she can still say no to the search for her family.
+ */
+export default function ServiceChoice({ planned: { caseRef, revision, state, support } }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['support', 'terms']);
+  const isPlanned = BEFORE_DEPARTURE.has(state);
+  const offered = support ? [...new Set([...support.required, FAMILY_TRACING] as const)] : ALL;
+  const services = isPlanned ? offered : ([FAMILY_TRACING] as const);
+  const choices = CHOICES.filter((each) => isPlanned || each !== 'accepted');
+  const [pickedService, setService] = useState(services[0]);
+  const [pickedChoice, setChoice] = useState<Choice['choice']>('accepted');
+  const service = services.find((each) => each === pickedService) ?? services[0];
+  const choice = choices.includes(pickedChoice) ? pickedChoice : 'declined-after-counselling';
+  const [document, setDocument] = useState('');
+  const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices', { meta: { takesAnyRevision: true } });
+  const isTracing = service === FAMILY_TRACING;
+  /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
+  const needsDocument = isAuthority(useMe().roles) && choice === (isTracing ? 'accepted' : 'declined-after-counselling');
+  const said = record.variables?.body;
+  const endedTracing = said?.service === FAMILY_TRACING && said.choice !== 'accepted';
+  const isKeptOpen = said?.choice === 'declined-after-counselling' && support?.uncovered.includes(said.service) === true;
+  if (service === undefined) return null;
+  return (
+    <form
+      aria-labelledby="choice"
+      onSubmit={(event) => {
+        event.preventDefault();
+        record.mutate({
+          params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+          body: { service, choice, ...(needsDocument ? { document } : {}) },
+        });
+      }}
+    >
+      <Title order={3} id="choice" mb="xs">
+        {t('choice.title')}
+      </Title>
+      <Group align="flex-end">
+        <NativeSelect
+          label={t('choice.service')}
+          value={service}
+          data={services.map((value) => ({ value, label: t(`terms:${value}`) }))}
+          onChange={({ currentTarget }) => setService(currentTarget.value as typeof service)}
+        />
+        <NativeSelect
+          label={t('choice.choice')}
+          value={choice}
+          data={choices.map((value) => ({ value, label: t(`choice.${value}`) }))}
+          onChange={({ currentTarget }) => setChoice(currentTarget.value as typeof choice)}
+        />
+        {needsDocument && (
+          <TextInput
+            label={t('choice.document')}
+            required
+            maxLength={200}
+            value={document}
+            error={fieldError(record.error, '#/document')}
+            onChange={({ currentTarget }) => setDocument(currentTarget.value)}
+          />
+        )}
+        <Button type="submit" variant="default" loading={record.isPending}>
+          {t('choice.save')}
+        </Button>
+      </Group>
+      {isTracing && choice === 'accepted' && (
+        <Alert color="yellow" mt="xs">
+          {t('choice.tracing')}
+        </Alert>
+      )}
+      {record.isSuccess && (
+        <Alert color="green" role="status" mt="xs">
+          {t('choice.done')} {endedTracing ? t('choice.no-tracing') : isKeptOpen && t('choice.kept-open')}
+        </Alert>
+      )}
+      {record.error !== null && <ProblemNotice error={record.error} isWrite />}
+    </form>
+  );
+}

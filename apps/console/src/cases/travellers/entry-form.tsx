@@ -1,0 +1,43 @@
+import { Button, Group, Stack } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+interface Props {
+  readonly label: string;
+  /** What the button that sends it says. */
+  readonly action: string;
+  readonly isPending: boolean;
+  readonly error: unknown;
+  /** What fails is shown here. */
+  readonly send: () => Promise<void>;
+  readonly cancel: () => void;
+  readonly children: ReactNode;
+}
+
+/** Fields about one person, with what became of sending them. */
+export function EntryForm({ label, action, isPending, error, send, cancel, children }: Props) {
+  const { t } = useTranslation('travellers');
+  return (
+    <form
+      aria-label={label}
+      onSubmit={(event) => {
+        event.preventDefault();
+        send().catch(() => undefined); // shown below
+      }}
+    >
+      <Stack>
+        {children}
+        {error !== null && <ProblemNotice error={error} isWrite />}
+        <Group>
+          <Button type="submit" loading={isPending}>
+            {action}
+          </Button>
+          <Button variant="default" onClick={cancel}>
+            {t('cancel')}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

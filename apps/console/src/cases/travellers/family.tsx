@@ -1,0 +1,46 @@
+import { Anchor, Group, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { useFacts } from '../../shared/facts/facts.js';
+
+/** The other returns without which this one does not depart (G-14). */
+export const othersOfFamily = ({ party, caseRef }: PlannedReturn) =>
+  party?.kind === 'family' ? party.members.filter((other) => other.caseRef !== caseRef) : [];
+
+/** Who can be named as a child's parent or taken out, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
+export function useFamilyAdults({ party }: PlannedReturn): { value: string; label: string }[] {
+  const { t } = useTranslation('terms');
+  const { nameOf, answerOf } = useFacts();
+  return (party?.adults ?? []).map(({ caseRef, state, ageBand, gender }) => ({
+    value: caseRef,
+    label: [
+      `${nameOf('ageBand')}: ${answerOf(ageBand)}`,
+      `${nameOf('gender')}: ${answerOf(gender)}`,
+      t(`state.${state as PlannedReturn['state']}`),
+      caseRef.slice(-8),
+    ].join(' · '),
+  }));
+}
+
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly title?: string;
+  readonly isMeant?: (caseRef: string) => boolean;
+}
+
+export function Family({ planned, title, isMeant }: Props) {
+  const { t } = useTranslation(['travellers', 'terms']);
+  const others = othersOfFamily(planned).filter(({ caseRef }) => isMeant?.(caseRef) ?? true);
+  if (others.length === 0) return null;
+  return (
+    <Group gap="xs">
+      <Text>{title ?? t('family.together')}</Text>
+      {others.map(({ caseRef, state }) => (
+        <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`}>
+          <bdi>{caseRef.slice(-8)}</bdi> ({t(`terms:state.${state as PlannedReturn['state']}`)})
+        </Anchor>
+      ))}
+    </Group>
+  );
+}

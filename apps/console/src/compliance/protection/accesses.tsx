@@ -1,0 +1,69 @@
+import { NativeSelect, Paper, Stack, Text } from '@mantine/core';
+import { PERSONAL_ACTS } from '@safeguard/vocabulary/personal-acts';
+import type { PersonalAct } from '@safeguard/vocabulary/personal-acts';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { comma, useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { Page } from '../../shared/ui/page.js';
+
+const PURPOSES = ['safeguard-review', 'support', 'arrival-and-follow-up', 'oversight', 'legal-claim', 'statistics'] as const;
+
+/** Who learned who somebody is, and what for. */
+export function Screen() {
+  const { t } = useTranslation(['protection', 'terms']);
+  const format = useFormat();
+  const called = useOrganisations();
+  const [action, setAction] = useState<PersonalAct | ''>('');
+  const query = action === '' ? {} : { action };
+  const accesses = api.useInfiniteQuery('get', '/api/identity-accesses', { params: { query } }, BY_CURSOR);
+  const purposeOf = (purpose: string | null): string => {
+    const known = PURPOSES.find((one) => one === purpose);
+    return known === undefined ? '' : ` · ${t(`terms:purpose.${known}`)}`;
+  };
+  return (
+    <Page title={t('menu.accesses')}>
+      <Text>{t('accesses.explained')}</Text>
+      <NativeSelect
+        w="fit-content"
+        label={t('act')}
+        value={action}
+        data={[{ value: '', label: t('all') }, ...PERSONAL_ACTS.map((value) => ({ value, label: t(`terms:action.${value}`) }))]}
+        onChange={({ currentTarget }) => setAction(currentTarget.value as typeof action)}
+      />
+      <Loaded query={accesses}>
+        {({ pages }) => (
+          <LongList
+            label={t('menu.accesses')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ entry }) => entry}
+            rowHeight={86}
+            more={accesses}
+            empty={t('accesses.none')}
+          >
+            {({ at, action: act, actor, organisation, roles, caseRef, purpose }) => (
+              <Paper withBorder p="sm" mb="xs">
+                <Stack gap={2}>
+                  <Text fw={600}>
+                    {t(`terms:action.${act}`)}
+                    {purposeOf(purpose)}
+                  </Text>
+                  <Text size="sm">
+                    {t('case', { reference: caseRef.slice(-8) })} · {format.time(at)}
+                  </Text>
+                  <Text size="sm" c="dimmed">
+                    {actor.split('|').pop()} · {called(organisation)} ·{' '}
+                    {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
+                  </Text>
+                </Stack>
+              </Paper>
+            )}
+          </LongList>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

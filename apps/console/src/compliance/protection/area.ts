@@ -1,0 +1,13 @@
+import type { Area } from '../../shared/app/area.js';
+
+/** The data protection officer's: whose data go when, who opened them, and what the person may have. */
+export const PROTECTION: Area = {
+  folder: 'protection',
+  roles: ['dpo'],
+  guide: true,
+  screens: [
+    { path: '/retention', menu: 'menu.retention', load: () => import('./retention.js') },
+    { path: '/accesses', menu: 'menu.accesses', load: () => import('./accesses.js') },
+    { path: '/one-person', menu: 'menu.one-person', load: () => import('./subject-request.js') },
+  ],
+};

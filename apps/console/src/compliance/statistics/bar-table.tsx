@@ -1,0 +1,62 @@
+import { Button, Group, Progress, Table, Text, Title } from '@mantine/core';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { csvOf, download } from '../../shared/ui/download.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { WideTable } from '../../shared/ui/wide-table.js';
+
+export interface Bar {
+  readonly label: string;
+  /** null: too few to tell. */
+  readonly count: number | null;
+}
+
+interface Props {
+  readonly title: string;
+  /** What the rows are. */
+  readonly of: string;
+  readonly bars: readonly Bar[];
+  /** Name of the file, without ending. */
+  readonly file: string;
+}
+
+/** A chart that is a table: read by eye as bars, by ear as rows, and by a spreadsheet as CSV. */
+export function BarTable({ title, of, bars, file }: Props) {
+  const { t } = useTranslation('statistics');
+  const format = useFormat();
+  const heading = useId();
+  const most = Math.max(1, ...bars.map(({ count }) => count ?? 0));
+  const save = (): void => {
+    const rows = bars.map(({ label, count }) => [label, count ?? t('hidden')]);
+    download(`${file}.csv`, 'text/csv', csvOf([[of, t('count')], ...rows]));
+  };
+  return (
+    <section aria-labelledby={heading}>
+      <Group justify="space-between" mb="xs">
+        <Title order={2} id={heading}>
+          {title}
+        </Title>
+        <Button size="xs" variant="default" aria-label={`${t('csv')}: ${title}`} onClick={save}>
+          {t('csv')}
+        </Button>
+      </Group>
+      {bars.length === 0 ? (
+        <Text c="dimmed">{t('none')}</Text>
+      ) : (
+        <WideTable label={title} head={[of, t('count'), t('chart')]}>
+          {bars.map(({ label, count }) => (
+            <Table.Tr key={label}>
+              <Table.Th scope="row" w="40%">
+                {label}
+              </Table.Th>
+              <Table.Td w="20%">{count === null ? t('hidden') : format.number(count)}</Table.Td>
+              <Table.Td w="40%" miw={120}>
+                {count !== null && <Progress value={(100 * count) / most} size="lg" aria-hidden />}
+              </Table.Td>
+            </Table.Tr>
+          ))}
+        </WideTable>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,125 @@
+import { Alert, Button, Group, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useMe } from '../../shared/app/person.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { Page } from '../../shared/ui/page.js';
+import { TextForm } from '../../shared/ui/text-form.js';
+import { OrderForm } from './order-form.js';
+import type { Answer } from './order-form.js';
+
+type Suspension = components['schemas']['SuspensionView'];
+
+function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
+  const { t } = useTranslation('suspensions');
+  const format = useFormat();
+  const called = useOrganisations();
+  const [isEnding, setEnding] = useState(false);
+  const [taken, setTaken, forget] = useKept(`end suspension ${suspension.suspensionId} document`, '');
+  const end = api.useMutation('post', '/api/suspensions/{suspensionId}/end');
+  const { suspensionId, organisation, country, source, document, reasons, orderedAt, endedAt, endReasons } = suspension;
+  const isOfRestore = suspension.orderedOrganisation === 'system';
+  const name = [
+    organisation === null ? t('all-authorities') : called(organisation),
+    country === null ? t('everywhere') : format.country(country),
+  ].join(' · ');
+  return (
+    <Paper withBorder p="sm" mb="xs">
+      <Group justify="space-between" align="flex-start">
+        <Stack gap={2} flex="1 1 16rem">
+          <Text fw={600}>{name}</Text>
+          <Text size="sm" c="dimmed">
+            {[isOfRestore ? null : t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
+          </Text>
+          <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+            {isOfRestore ? t('restored') : reasons}
+          </Text>
+          {endedAt !== null && (
+            <Text size="sm">
+              {t('ended', { when: format.time(endedAt) })} {endReasons}
+            </Text>
+          )}
+        </Stack>
+        {suspension.mayEnd && !isEnding && (
+          <Button variant="default" aria-label={`${t('end')}: ${name}`} onClick={() => setEnding(true)}>
+            {t('end')}
+          </Button>
+        )}
+      </Group>
+      {isEnding && endedAt === null && (
+        <Stack mt="xs">
+          {source === 'court' && (
+            <TextInput
+              label={t('end.document')}
+              maxLength={200}
+              value={taken}
+              onChange={({ currentTarget }) => setTaken(currentTarget.value)}
+            />
+          )}
+          <TextForm
+            name={`end suspension ${suspensionId}`}
+            label={t('end.why')}
+            action={t('end')}
+            send={(text) =>
+              end.mutateAsync({ params: { path: { suspensionId } }, body: { reasons: text, ...(taken === '' ? {} : { document: taken }) } })
+            }
+            onDone={forget}
+          />
+        </Stack>
+      )}
+    </Paper>
+  );
+}
+
+/** What stops every return at once, and who may order and end it. */
+export function Screen() {
+  const { t } = useTranslation('suspensions');
+  const format = useFormat();
+  const { roles } = useMe();
+  const mayOrder = roles.some((role) => role === 'monitor' || role === 'senior-officer');
+  const [isOrdering, setOrdering] = useState(false);
+  const [ordered, setOrdered] = useState<Answer>();
+  const found = api.useInfiniteQuery('get', '/api/suspensions', { params: { query: {} } }, BY_CURSOR);
+  return (
+    <Page title={t('menu')} actions={mayOrder && !isOrdering && <Button onClick={() => setOrdering(true)}>{t('order')}</Button>}>
+      <Text>{t('explained')}</Text>
+      {ordered !== undefined && ordered.onTheWay > 0 && (
+        <Alert color="red">{t('on-the-way', { count: format.number(ordered.onTheWay) })}</Alert>
+      )}
+      {ordered !== undefined && (
+        <Alert color="green" role="status">
+          {t('ordered', { count: format.number(ordered.held) })}
+        </Alert>
+      )}
+      {isOrdering && (
+        <OrderForm
+          onDone={(answer) => {
+            setOrdered(answer);
+            setOrdering(false);
+          }}
+          onCancel={() => setOrdering(false)}
+        />
+      )}
+      <Loaded query={found}>
+        {({ pages }) => (
+          <LongList
+            label={t('menu')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ suspensionId }) => suspensionId}
+            rowHeight={120}
+            more={found}
+            empty={t('none')}
+          >
+            {(suspension) => <SuspensionCard suspension={suspension} />}
+          </LongList>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

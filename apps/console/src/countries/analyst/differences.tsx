@@ -1,0 +1,82 @@
+import { Button, List, Table, Text, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../shared/api/schema.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { arrow, useFormat } from '../../shared/ui/format.js';
+import { useRegionName } from '../../shared/ui/region-names.js';
+import { WideTable } from '../../shared/ui/wide-table.js';
+import { useIndicatorName } from '../world/indicator-name.js';
+
+type Difference = components['schemas']['ValueDifferenceView'];
+type EventDifference = components['schemas']['EventDifferenceView'];
+
+const AT_ONCE = 100;
+
+/** Each value of the file that is another than the one in use. */
+export function Differences({ differences, all }: { readonly differences: readonly Difference[]; readonly all: number }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const [shown, setShown] = useState(AT_ONCE);
+  const nameOf = useIndicatorName();
+  const regionName = useRegionName();
+  const { answerOf } = useFacts();
+  const said = (value: string | number | undefined): string => (typeof value === 'number' ? format.number(value) : answerOf(value ?? '–'));
+  return (
+    <section aria-labelledby="differences">
+      <Title order={2} id="differences" mb="xs">
+        {t('differences', { count: format.number(all) })}
+      </Title>
+      {differences.length === 0 ? (
+        <Text c="dimmed">{t('differences.none')}</Text>
+      ) : (
+        <WideTable label={t('menu.imports')} head={[t('event.country'), t('indicator'), t('before'), t('after'), t('period')]}>
+          {differences.slice(0, shown).map(({ country, region, indicator, from, to, older }) => (
+            <Table.Tr key={`${country} ${region ?? ''} ${indicator}`}>
+              <Table.Th scope="row">
+                {format.country(country)}
+                {region !== null && ` (${regionName(region)})`}
+              </Table.Th>
+              <Table.Td>{nameOf(indicator)}</Table.Td>
+              <Table.Td>{said(from?.value)}</Table.Td>
+              <Table.Td>{said(to.value)}</Table.Td>
+              <Table.Td>
+                {format.day(to.referenceEnd)}
+                {older && ` (${t('older')})`}
+              </Table.Td>
+            </Table.Tr>
+          ))}
+        </WideTable>
+      )}
+      {differences.length > shown && (
+        <Button mt="xs" variant="default" onClick={() => setShown(differences.length)}>
+          {t('differences.all')}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+export function EventDifferences({ differences }: { readonly differences: readonly EventDifference[] }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  if (differences.length === 0) return null;
+  const word = (value: 'yes' | 'no' | 'unknown' | null): string => (value === null ? t('value.over') : t(`value.${value}`));
+  return (
+    <section aria-labelledby="event-differences">
+      <Title order={2} id="event-differences" mb="xs">
+        {t('menu.events')}
+      </Title>
+      <List>
+        {differences.map(({ country, flag, key, text, from, to, since, ends }) => (
+          <List.Item key={`${country} ${flag} ${key}`}>
+            {format.country(country)}: <span lang="en">{text}</span> ·{' '}
+            {arrow(word(from), to === null && since !== null ? t('value.past') : word(to))}
+            {from === to && since !== null && ` · ${format.day(since)}`}
+            {ends !== null && to !== 'yes' && to !== from && ` · ${t('override.waits')}`}
+          </List.Item>
+        ))}
+      </List>
+    </section>
+  );
+}

@@ -1,0 +1,92 @@
+import { Button, Checkbox, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useLocation } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+type Source = components['schemas']['PublisherView'];
+
+/** Reads a publisher's file and shows what it would change. */
+export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
+  const { t, i18n } = useTranslation('analyst');
+  const [, go] = useLocation();
+  const [source, setSource] = useState('');
+  const [edition, setEdition] = useState('');
+  const [asOf, setAsOf] = useState('');
+  const [isWhole, setWhole] = useState(false);
+  const [file, setFile] = useState<File | null>(null);
+  const preview = api.useMutation('post', '/api/indicator-imports');
+  const titleOf = ({ source: name, title }: Source): string =>
+    i18n.exists(`source.${name}`, { ns: 'analyst' }) ? t(`source.${name as 'wgi'}`) : title;
+  const chosen = sources.find((one) => one.source === source);
+  const send = async (): Promise<void> => {
+    if (file === null) return;
+    const said = { ...(edition === '' ? {} : { edition }), ...(asOf === '' ? {} : { asOf }) };
+    const query = { source, ...said, wholeWorld: isWhole ? 'true' : 'false' } as const;
+    const { importId } = await preview.mutateAsync({
+      params: { query },
+      // The file itself: its form is known by its source, whatever the browser takes it for.
+      body: file as unknown as string,
+      bodySerializer: (body) => body,
+      headers: { 'content-type': 'application/octet-stream' },
+    });
+    go(`/imports/${importId}`);
+  };
+  return (
+    <Paper withBorder p="md">
+      <form
+        aria-label={t('file.read')}
+        onSubmit={(event) => {
+          event.preventDefault();
+          send().catch(() => undefined); // shown below
+        }}
+      >
+        <Stack maw={560}>
+          <Text>{t('file.explained')}</Text>
+          <NativeSelect
+            label={t('file.source')}
+            required
+            value={source}
+            data={['', ...sources.map((one) => ({ value: one.source, label: titleOf(one) }))]}
+            onChange={({ currentTarget }) => setSource(currentTarget.value)}
+          />
+          {chosen !== undefined && (
+            <Text size="sm" c="dimmed" lang="en">
+              {[chosen.publisher, chosen.licence, chosen.forms.join(', ')].filter((part) => part !== null).join(' · ')}
+            </Text>
+          )}
+          {chosen?.needsEdition === true && (
+            <TextInput
+              label={t('file.edition')}
+              required
+              value={edition}
+              error={fieldError(preview.error, '?edition')}
+              onChange={({ currentTarget }) => setEdition(currentTarget.value)}
+            />
+          )}
+          {chosen?.needsAsOf === true && (
+            <TextInput
+              type="date"
+              label={t('file.as-of')}
+              required
+              value={asOf}
+              error={fieldError(preview.error, '?asOf')}
+              onChange={({ currentTarget }) => setAsOf(currentTarget.value)}
+            />
+          )}
+          <TextInput type="file" label={t('file')} required onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)} />
+          {chosen?.looksUp === true && (
+            <Checkbox label={t('file.whole-world')} checked={isWhole} onChange={({ currentTarget }) => setWhole(currentTarget.checked)} />
+          )}
+          {preview.error !== null && <ProblemNotice error={preview.error} isWrite />}
+          <Button type="submit" w="fit-content" loading={preview.isPending}>
+            {t('file.read')}
+          </Button>
+        </Stack>
+      </form>
+    </Paper>
+  );
+}

@@ -1,0 +1,53 @@
+import { Anchor, Badge, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { Page } from '../../shared/ui/page.js';
+import { FileForm } from './file-form.js';
+
+/** New editions of the publishers' figures: a file is read first, and applied when its effect was seen. */
+export function Screen() {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const sources = api.useQuery('get', '/api/indicator-imports/sources');
+  const imports = api.useInfiniteQuery('get', '/api/indicator-imports', { params: { query: {} } }, BY_CURSOR);
+  return (
+    <Page title={t('menu.imports')}>
+      <Loaded query={sources}>{({ items }) => <FileForm sources={items} />}</Loaded>
+      <Title order={2}>{t('imports')}</Title>
+      <Loaded query={imports}>
+        {({ pages }) => (
+          <LongList
+            label={t('imports')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={({ importId }) => importId}
+            rowHeight={78}
+            more={imports}
+            empty={t('imports.none')}
+          >
+            {({ importId, publisher, edition, status, previewedAt }) => (
+              <Paper withBorder p="sm" mb="xs">
+                <Group justify="space-between">
+                  <Stack gap={2}>
+                    <Anchor component={Link} href={`/imports/${importId}`} fw={600} lang="en">
+                      {publisher}, {edition}
+                    </Anchor>
+                    <Text size="sm" c="dimmed">
+                      {format.time(previewedAt)}
+                    </Text>
+                  </Stack>
+                  <Badge variant="dot" tt="none" color={status === 'applied' ? 'green' : 'yellow'}>
+                    {t(`import.${status}`)}
+                  </Badge>
+                </Group>
+              </Paper>
+            )}
+          </LongList>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

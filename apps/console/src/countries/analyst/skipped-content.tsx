@@ -1,0 +1,31 @@
+import { Alert, List, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../shared/api/schema.js';
+import { comma, useFormat } from '../../shared/ui/format.js';
+
+/** What a file says and no profile will. It stays after the file is applied: its events are still to be entered by hand. */
+export function LeftOut({ found: { leftOut, unplaced } }: { readonly found: components['schemas']['ImportView'] }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const rows = Object.entries(leftOut).map(
+    ([what, count]) => `${what === 'names no country' ? t('import.no-country') : what} (${format.number(count)})`,
+  );
+  return (
+    <>
+      {rows.length > 0 && <Text size="sm">{t('import.left-out', { rows: rows.join(comma()) })}</Text>}
+      {unplaced.count > 0 && (
+        <Alert color="yellow" role="note">
+          <Text fw={600}>{t('import.unplaced')}</Text>
+          <List size="sm">
+            {[...new Set(unplaced.names)].map((name) => (
+              <List.Item key={name}>
+                <bdi>{name}</bdi>
+              </List.Item>
+            ))}
+            {unplaced.count > unplaced.names.length && <List.Item>+ {format.number(unplaced.count - unplaced.names.length)}</List.Item>}
+          </List>
+        </Alert>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+import { Anchor, Table, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../../shared/api/schema.js';
+import { useFacts } from '../../../shared/facts/facts.js';
+import { useFormat } from '../../../shared/ui/format.js';
+import { useRegionName } from '../../../shared/ui/region-names.js';
+import { WideTable } from '../../../shared/ui/wide-table.js';
+import { useIndicatorName } from '../indicator-name.js';
+
+type Indicator = components['schemas']['IndicatorView'];
+
+const DAYS_OF_A_MONTH = 30.44;
+
+function Source({ indicator: { publisher, edition, licence, source } }: { readonly indicator: Indicator }) {
+  const name = `${publisher}, ${edition}`;
+  return (
+    <>
+      {/^https:\/\//.test(source) ? (
+        <Anchor href={source} target="_blank" rel="noreferrer" size="sm">
+          {name}
+        </Anchor>
+      ) : (
+        <Text size="sm">{name}</Text>
+      )}
+      <Text size="xs" c="dimmed">
+        {licence}
+      </Text>
+    </>
+  );
+}
+
+/** From where to where a score goes: `0-10`. What else a unit says, the name of the figure says in the language of the page. */
+const scaleOf = (unit: string): string => / (\d+) to (\d+)$/.exec(unit)?.slice(1).join('-') ?? '';
+
+/** Each value with what it measures, how old it is and whose it is. */
+export function Indicators({ label, indicators }: { readonly label: string; readonly indicators: readonly Indicator[] }) {
+  const { t } = useTranslation(['world', 'terms']);
+  const format = useFormat();
+  const nameOf = useIndicatorName();
+  const regionName = useRegionName();
+  const { answerOf } = useFacts();
+  return (
+    <WideTable label={label} head={[t('indicator'), t('value'), t('level'), t('period'), t('age'), t('source')]}>
+      {indicators.map((one) => (
+        <Table.Tr key={`${one.indicator} ${one.region ?? ''}`}>
+          <Table.Th scope="row">
+            {nameOf(one.indicator, one.title)}
+            {one.region !== null && ` (${regionName(one.region)})`}
+          </Table.Th>
+          <Table.Td lang={answerOf(String(one.value)) === one.value ? 'en' : undefined}>
+            {typeof one.value === 'number' ? format.number(one.value) : answerOf(one.value)}
+            <Text size="xs" c="dimmed">
+              {answerOf(scaleOf(one.unit))}
+            </Text>
+          </Table.Td>
+          <Table.Td>{one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : t(`terms:level.${one.level}`)}</Table.Td>
+          <Table.Td>{one.referencePeriod}</Table.Td>
+          <Table.Td>
+            {t('months', { count: Math.round(one.ageDays / DAYS_OF_A_MONTH) })}
+            {one.fresh && (
+              <Text size="xs" c="dimmed">
+                {t('until', { when: format.day(one.staleOn) })}
+              </Text>
+            )}
+          </Table.Td>
+          <Table.Td lang="en">
+            <Source indicator={one} />
+          </Table.Td>
+        </Table.Tr>
+      ))}
+    </WideTable>
+  );
+}

@@ -1,0 +1,37 @@
+import { Anchor, List, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../../shared/api/client.js';
+import { useFormat } from '../../../shared/ui/format.js';
+import { Loaded } from '../../../shared/ui/loading.js';
+
+/** When the level became another: each day shows the country as it stood then. */
+export function Levels({ code, show }: { readonly code: string; readonly show: (day: string) => void }) {
+  const { t } = useTranslation(['world', 'terms']);
+  const format = useFormat();
+  const levels = api.useQuery('get', '/api/countries/{code}/levels', { params: { path: { code } } });
+  return (
+    <section aria-labelledby="levels">
+      <Title order={2} id="levels" mb="xs">
+        {t('levels')}
+      </Title>
+      <Loaded query={levels}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Text c="dimmed">{t('levels.none')}</Text>
+          ) : (
+            <List>
+              {items.map(({ day, level }) => (
+                <List.Item key={day}>
+                  <Anchor component="button" type="button" onClick={() => show(day)}>
+                    {format.day(day)}
+                  </Anchor>
+                  : {t(`terms:level.${level}`)}
+                </List.Item>
+              ))}
+            </List>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

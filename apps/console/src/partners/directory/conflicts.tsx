@@ -1,0 +1,105 @@
+import { Button, Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { PartnerForm } from '../offer/partner-form.js';
+import type { Partner } from '../offer/partner-form.js';
+import { Several } from '../offer/checkbox-list.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+const CONFLICTS = [
+  'linked-to-traffickers',
+  'police-border-or-removal-service',
+  'paid-per-removal',
+  'employer-creditor-landlord',
+  'misconduct-inquiry',
+] as const;
+type Conflict = (typeof CONFLICTS)[number];
+
+function DeclaredOn({ partner: { conflictDeclaredOn, obstacles } }: { readonly partner: Partner }) {
+  const { t } = useTranslation('directory');
+  const format = useFormat();
+  const isOverdue = obstacles.includes('conflict-not-declared');
+  return (
+    <Text mb="xs" fw={isOverdue ? 700 : 400}>
+      {typeof conflictDeclaredOn === 'string' ? t('declared', { when: format.day(conflictDeclaredOn) }) : t('declared.never')}
+      {isOverdue && ` · ${t('declared.overdue')}`}
+    </Text>
+  );
+}
+
+/** What a partner declared, for the operator, who alone takes a conflict off the record. */
+export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
+  const { t } = useTranslation('directory');
+  return (
+    <section aria-labelledby="conflicts">
+      <Title order={2} id="conflicts" mb="xs">
+        {t('conflicts')}
+      </Title>
+      <DeclaredOn partner={partner} />
+      <PartnerForm partner={partner} label={t('conflicts')} name="conflicts">
+        {({ conflicts = [] }, say) => (
+          <Several
+            legend={t('conflicts-on-record')}
+            explained={t('conflicts-exclude')}
+            all={CONFLICTS}
+            nameOf={(code) => t(`conflict.${code}`)}
+            chosen={conflicts}
+            choose={(chosen) => say({ conflicts: chosen })}
+          />
+        )}
+      </PartnerForm>
+    </section>
+  );
+}
+
+/** Once a year a partner says what might keep it from being on the side of those it takes in. */
+export default function Declaration({ partner }: { readonly partner: Partner }) {
+  const { t } = useTranslation('directory');
+  const { partnerId, conflicts: known = [] } = partner;
+  const [chosen, choose] = useState<readonly Conflict[]>([]);
+  const declare = api.useMutation('post', '/api/partners/{id}/conflict-declaration');
+  return (
+    <section aria-labelledby="declaration">
+      <Title order={2} id="declaration" mb="xs">
+        {t('conflicts')}
+      </Title>
+      <form
+        aria-labelledby="declaration"
+        onSubmit={(event) => {
+          event.preventDefault();
+          declare.mutate(
+            { params: { path: { id: partnerId } }, body: { conflicts: [...known, ...chosen] } },
+            { onSuccess: () => choose([]) },
+          );
+        }}
+      >
+        <Stack maw={560}>
+          <DeclaredOn partner={partner} />
+          <Fieldset legend={t('declare-what')}>
+            <Stack gap="xs">
+              <Text size="sm">{t('declare-explained')}</Text>
+              {CONFLICTS.map((conflict) => (
+                <Checkbox
+                  key={conflict}
+                  label={t(`conflict.${conflict}`)}
+                  checked={known.includes(conflict) || chosen.includes(conflict)}
+                  disabled={known.includes(conflict)}
+                  onChange={({ currentTarget: { checked } }) =>
+                    choose(checked ? [...chosen, conflict] : chosen.filter((other) => other !== conflict))
+                  }
+                />
+              ))}
+            </Stack>
+          </Fieldset>
+          {declare.error !== null && <ProblemNotice error={declare.error} isWrite />}
+          <Button type="submit" variant="default" w="fit-content" loading={declare.isPending}>
+            {t(known.length + chosen.length === 0 ? 'declare-none' : 'declare')}
+          </Button>
+          {declare.isSuccess && <Text role="status">{t('declare-done')}</Text>}
+        </Stack>
+      </form>
+    </section>
+  );
+}

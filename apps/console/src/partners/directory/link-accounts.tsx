@@ -1,0 +1,77 @@
+import { Button, List, Stack, Text, TextInput, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { problemOf } from '../../shared/api/problem.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+const EMPTY = { one: '', other: '' };
+
+function NeverSeen({ accounts }: { readonly accounts: readonly string[] }) {
+  const { t } = useTranslation('directory');
+  return (
+    <Text span inherit display="block" fw={700} style={{ overflowWrap: 'anywhere' }}>
+      {t('link.never-seen')} <bdi>{accounts.join(', ')}</bdi>
+    </Text>
+  );
+}
+
+/** Whoever has two accounts signs once: an operator who knows it says so. */
+export default function OnePerson() {
+  const { t } = useTranslation('directory');
+  const format = useFormat();
+  const [typed, keep, forget] = useKept('one person', EMPTY);
+  const known = api.useQuery('get', '/api/accounts/links');
+  const link = api.useMutation('post', '/api/accounts/links');
+  const wrong = problemOf(link.error)?.errors?.map(({ pointer }) => pointer) ?? [];
+  const field = (name: keyof typeof EMPTY, index: number) => ({
+    label: t(`link.${name}`),
+    required: true,
+    maxLength: 401,
+    dir: 'ltr',
+    autoComplete: 'off',
+    value: typed[name],
+    error: wrong.some((pointer) => pointer === '#/accounts' || pointer === `#/accounts/${String(index)}`) ? t('link.form') : undefined,
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+  });
+  const send = async (): Promise<void> => {
+    await link.mutateAsync({ body: { accounts: [typed.one.trim(), typed.other.trim()] } });
+    forget();
+  };
+  return (
+    <section aria-labelledby="one-person">
+      <Title order={2} id="one-person" mb="xs">
+        {t('link')}
+      </Title>
+      <form
+        aria-labelledby="one-person"
+        onSubmit={(event) => {
+          event.preventDefault();
+          send().catch(() => undefined); // shown below
+        }}
+      >
+        <Stack maw={560}>
+          <Text>{t('link.explained')}</Text>
+          <TextInput {...field('one', 0)} description={t('link.form')} />
+          <TextInput {...field('other', 1)} />
+          {link.error !== null && <ProblemNotice error={link.error} isWrite />}
+          <Button type="submit" variant="default" w="fit-content" loading={link.isPending}>
+            {t('link.do')}
+          </Button>
+          {link.isSuccess && (
+            <Text role="status">{link.data.neverSeen.length === 0 ? t('link.done') : <NeverSeen accounts={link.data.neverSeen} />}</Text>
+          )}
+        </Stack>
+      </form>
+      <List mt="sm" size="sm">
+        {known.data?.links.map(({ linkId, accounts, linkedAt, neverSeen }) => (
+          <List.Item key={linkId} style={{ overflowWrap: 'anywhere' }}>
+            <bdi>{accounts.join(' = ')}</bdi> · {format.day(linkedAt)}
+            {neverSeen.length > 0 && <NeverSeen accounts={neverSeen} />}
+          </List.Item>
+        ))}
+      </List>
+    </section>
+  );
+}

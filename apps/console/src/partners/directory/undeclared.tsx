@@ -1,0 +1,30 @@
+import { Anchor, List, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useFormat } from '../../shared/ui/format.js';
+
+/** Partners that did not say for a year whether they have conflicts of interest: nobody is sent to them until they do. */
+export default function Undeclared() {
+  const { t } = useTranslation('directory');
+  const format = useFormat();
+  const { data } = api.useQuery('get', '/api/partners', { params: { query: { undeclared: true, limit: 200 } } });
+  if (data === undefined || data.items.length === 0) return null;
+  return (
+    <section aria-labelledby="undeclared">
+      <Title order={2} id="undeclared" mb="xs">
+        {t('undeclared')}
+      </Title>
+      <List>
+        {data.items.map(({ partnerId, name, conflictDeclaredOn }) => (
+          <List.Item key={partnerId}>
+            <Anchor component={Link} href={`/partners/${partnerId}`}>
+              {name}
+            </Anchor>
+            {typeof conflictDeclaredOn === 'string' ? ` · ${t('declared', { when: format.day(conflictDeclaredOn) })}` : ''}
+          </List.Item>
+        ))}
+      </List>
+    </section>
+  );
+}

@@ -1,0 +1,39 @@
+import { PARTNER_ROLES } from '@safeguard/vocabulary/process';
+import type { Area } from '../../shared/app/area.js';
+
+/** Destination partners: what they are asked for, who arrives, how people fare. */
+export const PARTNER: Area = {
+  folder: 'partner',
+  roles: PARTNER_ROLES,
+  guide: true,
+  guideFor: { 'guide.answer': ['partner-coordinator', 'partner-liaison'] },
+  worksOffline: true,
+  parts: [
+    () => import('./meeting.js'),
+    () => import('../../shared/ui/region-select.js'),
+    () => import('../../cases/case/hold.js'),
+    async () => {
+      const { catalogueOf, preferred } = await import('../../shared/app/catalogues.js');
+      return catalogueOf('case', preferred());
+    },
+  ],
+  screens: [
+    {
+      path: '/requests',
+      menu: 'menu.requests',
+      load: () => import('./requests.js'),
+      asks: [{ path: '/api/support-requests', query: { open: true } }],
+    },
+    { path: '/requests/:id', load: () => import('./request.js') },
+    { path: '/follow-ups', menu: 'menu.follow-ups', load: () => import('./follow-ups.js') },
+    { path: '/follow-ups/:id', load: () => import('./follow-up.js') },
+  ],
+};
+
+/** Who keeps the places of a partner says how many are free. */
+export const PLACES: Area = {
+  folder: 'partner',
+  roles: ['partner-coordinator'],
+  worksOffline: true,
+  screens: [{ path: '/places', menu: 'menu.places', load: () => import('./places.js') }],
+};

@@ -1,0 +1,14 @@
+import type { components } from '../../shared/api/schema.js';
+
+/** What must arrive, also from where a network comes and goes: that somebody is in danger, whether they arrived, how they fare. */
+export type Letter =
+  | { readonly to: 'concern'; readonly id: string; readonly body: components['schemas']['ConcernDto'] }
+  | { readonly to: 'follow-up'; readonly id: string; readonly body: components['schemas']['FollowUpReportDto'] }
+  | { readonly to: 'arrival'; readonly id: string; readonly body: components['schemas']['ArrivalDto'] };
+
+/** That nobody came, or was reached, is none: it is over when she is there. */
+export function tellsOfDanger({ to, body }: Letter): boolean {
+  if (to === 'follow-up' && body.action === 'protection-transfer') return true;
+  if (to === 'follow-up') return body.contact !== 'not-reached' && (body.safety !== 'safe' || body.retrafficking !== 'none');
+  return to === 'concern' || body.condition === 'concern' || (body.condition === 'safe' && body.handoverAccepted === false);
+}

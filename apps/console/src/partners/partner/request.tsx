@@ -1,0 +1,139 @@
+import { Alert, Button, List, Paper, Text, Title } from '@mantine/core';
+import { lazy, Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link, useParams, useSearchParams } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { problemOf } from '../../shared/api/problem.js';
+import { useMe } from '../../shared/app/person.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Answer } from './answer.js';
+import { Arrival } from './arrival.js';
+import { Asked } from './request-summary.js';
+import { Concern } from './concern.js';
+import { OnBehalf } from './on-behalf.js';
+import { Page } from '../../shared/ui/page.js';
+import { Promised } from './confirmation.js';
+import type { SupportRequest } from './support-request.js';
+
+/** Comes when somebody is promised: most requests never get that far. */
+const Meeting = lazy(() => import('./meeting.js'));
+const NewHour = lazy(() => import('./arrival-time.js'));
+const Halt = lazy(async () => ({ default: (await import('../../cases/case/hold.js')).Halt }));
+
+/** Nobody has left yet, and the days on which somebody would are not over: afterwards a concern calls everybody who can help. */
+const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
+  hasLeft !== true && (plannedDates?.latest ?? '9999') >= new Date().toISOString().slice(0, 10);
+
+/** Whatever the authority has recorded. */
+const mayHaveLeft = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
+  hasLeft === true || (plannedDates?.earliest ?? '9999') <= new Date().toISOString().slice(0, 10);
+
+/** Questions and proposals in the same thread, with what the authority answered. */
+function Thread({ notes }: Pick<SupportRequest, 'notes'>) {
+  const { t } = useTranslation(['partner', 'terms']);
+  const format = useFormat();
+  if (notes.length === 0) return null;
+  return (
+    <Paper withBorder p="md">
+      <Title order={2} size="h4">
+        {t('request.said')}
+      </Title>
+      <List>
+        {notes.map(({ noteId, question, coversFrom, coversTo, answer }) => (
+          <List.Item key={noteId}>
+            {question === null
+              ? [coversFrom, coversTo].map((day) => (day === null ? '' : format.day(day))).join(' – ')
+              : t(`terms:question.${question}` as 'terms:question.funding')}
+            {': '}
+            {answer === null ? t('request.waiting') : t(`terms:answer.${answer}` as 'terms:answer.yes')}
+          </List.Item>
+        ))}
+      </List>
+    </Paper>
+  );
+}
+
+/** What was refused or taken back is out of their sight from then on. */
+function GivenUp() {
+  const { t } = useTranslation('partner');
+  return (
+    <>
+      <Alert color="green" role="status">
+        {t('arrival.recorded')}
+      </Alert>
+      <Button component={Link} href="/requests" w="fit-content" variant="default">
+        {t('menu.requests')}
+      </Button>
+    </>
+  );
+}
+
+export function Screen() {
+  const { t } = useTranslation('partner');
+  const { id = '' } = useParams();
+  const { roles } = useMe();
+  const mayAnswer = roles.some((role) => role === 'partner-coordinator' || role === 'partner-liaison');
+  /** Whoever speaks for partners without an account meets nobody. */
+  const isPartner = roles.some((role) => role === 'partner-coordinator' || role === 'partner-caseworker');
+  const partnerId = useSearchParams()[0].get('partner');
+  const found = api.useQuery('get', '/api/support-requests/{id}', {
+    params: { path: { id }, query: partnerId === null ? {} : { partnerId } },
+  });
+  const [isGivenUp, setGivenUp] = useState(false);
+  const givingUp = { onMutate: () => setGivenUp(true), onError: () => setGivenUp(false), onSuccess: () => void found.refetch() };
+  return (
+    <Page title={`${t('request.number')} ${found.data?.number ?? ''}`.trim()}>
+      {isGivenUp && problemOf(found.error)?.status === 404 ? (
+        <GivenUp />
+      ) : (
+        <Loaded query={found}>
+          {(request) => (
+            <OnBehalf key={request.partnerId} partnerId={request.partnerId}>
+              {request.caseRef !== undefined && <Text fw={600}>{t('case', { reference: request.caseRef.slice(-8) })}</Text>}
+              {request.caseRef !== undefined && (
+                <Arrival
+                  caseRef={request.caseRef}
+                  expectedAt={request.scheduledArrivalAt ?? null}
+                  readAt={found.dataUpdatedAt}
+                  timeZone={request.arrivalHour?.timeZone ?? null}
+                  isCalledOff={request.arrivalCalledOff === true}
+                  dependants={request.dependants ?? 0}
+                  isToGuardian={request.toGuardian === true}
+                />
+              )}
+              {request.caseRef !== undefined && (
+                <Suspense>
+                  {request.arrivalHour?.state !== undefined && mayAnswer && (
+                    <NewHour request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
+                  )}
+                  {isPartner && <Meeting caseRef={request.caseRef} />}
+                </Suspense>
+              )}
+              {request.caseRef !== undefined && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
+              <Promised
+                request={request}
+                mayAnswer={mayAnswer}
+                givingUp={givingUp}
+                readAgain={async () => (await found.refetch()).data ?? request}
+              />
+              <Paper withBorder p="md">
+                <Asked request={request} />
+              </Paper>
+              {request.state !== 'confirmed' && mayAnswer && (
+                <Answer request={request} givingUp={givingUp} onDone={() => void found.refetch()} />
+              )}
+              {request.state !== 'confirmed' && !mayAnswer && <Text>{t('request.coordinator')}</Text>}
+              <Thread notes={request.notes} />
+              {request.caseRef !== undefined && isPartner && isBeforeDeparture(request) && (
+                <Suspense>
+                  <Halt caseRef={request.caseRef} />
+                </Suspense>
+              )}
+            </OnBehalf>
+          )}
+        </Loaded>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,177 @@
+import { Alert, Badge, Group, Paper, SegmentedControl, Stack, Text, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link, Redirect, useSearchParams } from 'wouter';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useAllPages } from '../../shared/ui/all-pages.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded, Loading } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { Page } from '../../shared/ui/page.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useAddressOfRequest, useIsLiaison } from './liaison.js';
+import type { SupportRequest } from './support-request.js';
+
+/** What a list says of a promise that does not simply stand. */
+const UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'staying'>> = { 'awaiting-call-back': 'behalf.awaited', staying: 'staying' };
+
+const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'>> = {
+  asked: 'hour.to-accept',
+  'awaiting-call-back': 'behalf.awaited',
+};
+
+const keyOf = ({ supportRequestId, partnerId }: Pick<SupportRequest, 'supportRequestId' | 'partnerId'>): string =>
+  `${supportRequestId} ${partnerId}`;
+
+function Row({ request }: { readonly request: SupportRequest }) {
+  const { t } = useTranslation(['partner', 'terms']);
+  const format = useFormat();
+  const { supportRequestId, partnerId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
+  const href = useAddressOfRequest()(supportRequestId, partnerId);
+  const isLiaison = useIsLiaison();
+  const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
+  const hour = hasArrived ? undefined : request.arrivalHour;
+  const unsettled =
+    UNSETTLED[confirmation?.state ?? ''] ?? (confirmation?.inDoubt === true ? 'keep.asked' : HOUR_UNSETTLED[hour?.state ?? '']);
+  const due =
+    state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' || confirmation?.inDoubt === true ? confirmation.reaffirmBy : null;
+  const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
+  return (
+    <Paper component={Link} href={href} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">
+      <Stack gap={2}>
+        <Group justify="space-between" gap="xs">
+          <Text fw={600}>
+            {country !== null && `${format.country(country)} · `}
+            {t(`terms:age.${ageBand}`)}
+          </Text>
+          {due === null ? (
+            <Badge color={unsettled === undefined ? 'green' : 'orange'} variant="dot" tt="none">
+              {t(unsettled ?? 'promised')}
+            </Badge>
+          ) : (
+            <Text size="sm">{t('due', { when: format.time(due) })}</Text>
+          )}
+        </Group>
+        <Text size="sm">
+          {isLiaison && (
+            <>
+              <bdi>{request.partnerName}</bdi>
+              {' · '}
+            </>
+          )}
+          {number}
+          {caseRef !== undefined && ` · ${t('case', { reference: caseRef.slice(-8) })}`}
+          {plannedWeeks !== null && ` · ${t('request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
+        </Text>
+        <Text size="sm" c="dimmed" lineClamp={2}>
+          {named.map((code) => t(`terms:${code}`)).join(' · ')}
+        </Text>
+      </Stack>
+    </Paper>
+  );
+}
+
+/** Who is on the way, the next one first: each leads to where their arrival is confirmed. */
+function Arriving() {
+  const { t } = useTranslation(['partner', 'terms']);
+  const format = useFormat();
+  const arriving = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: { arriving: true } } }, BY_CURSOR);
+  useAllPages(arriving);
+  const addressOf = useAddressOfRequest();
+  const expected = (arriving.data?.pages ?? [])
+    .flatMap(({ items }) => items)
+    .flatMap(({ scheduledArrivalAt: at, ...request }) => (typeof at === 'string' ? [{ ...request, at }] : []));
+  const unread = arriving.error !== null && <ProblemNotice error={arriving.error} retry={() => void arriving.refetch()} />;
+  if (expected.length === 0) return unread;
+  return (
+    <section aria-labelledby="arriving">
+      <Title order={2} id="arriving" mb="xs">
+        {t('arriving', { count: expected.length })}
+      </Title>
+      {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
+        <Paper
+          key={keyOf({ supportRequestId, partnerId })}
+          component={Link}
+          href={addressOf(supportRequestId, partnerId)}
+          withBorder
+          p="sm"
+          mb="xs"
+          display="block"
+          c="inherit"
+          td="none"
+        >
+          <Text fw={600}>{format.zoned(at, arrivalHour?.timeZone)}</Text>
+          <Text size="sm">
+            {country !== null && `${format.country(country)} · `}
+            {t(`terms:age.${ageBand}`)}
+            {caseRef !== undefined && ` · ${t('case', { reference: caseRef.slice(-8) })}`}
+          </Text>
+        </Paper>
+      ))}
+      {unread}
+    </section>
+  );
+}
+
+/** What this organisation is asked for, what waits for its answer first. */
+function Requests({ notice }: { readonly notice?: string }) {
+  const { t } = useTranslation('partner');
+  const [open, setOpen] = useState(true);
+  const requests = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: open ? { open } : {} } }, BY_CURSOR);
+  return (
+    <Page title={t('menu.requests')}>
+      {notice !== undefined && (
+        <Alert color="yellow" role="status">
+          {notice}
+        </Alert>
+      )}
+      <Arriving />
+      <SegmentedControl
+        w={{ base: '100%', sm: 'fit-content' }}
+        aria-label={t('menu.requests')}
+        value={open ? 'open' : 'all'}
+        onChange={(value) => setOpen(value === 'open')}
+        data={[
+          { value: 'open', label: t('show.open') },
+          { value: 'all', label: t('show.all') },
+        ]}
+      />
+      <Loaded query={requests}>
+        {({ pages }) => (
+          <LongList
+            label={t('menu.requests')}
+            items={pages.flatMap((page) => page.items)}
+            keyOf={keyOf}
+            rowHeight={104}
+            more={requests}
+            empty={t('requests.empty')}
+          >
+            {(request) => <Row request={request} />}
+          </LongList>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+/** Where an alert leads. A liaison is shown whose promises there are, since the alert may be about another partner; that no promise stands is said above the list. */
+function OfCase({ caseRef }: { readonly caseRef: string }) {
+  const { t } = useTranslation('partner');
+  const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } });
+  const isLiaison = useIsLiaison();
+  if (found.isLoading) return <Loading />;
+  const [first] = found.data?.items ?? [];
+  const reference = caseRef.slice(-8);
+  if (first === undefined && found.isSuccess) return <Requests notice={t('requests.none-of-case', { reference })} />;
+  if (first !== undefined && !isLiaison) return <Redirect to={`/requests/${first.supportRequestId}`} replace />;
+  return (
+    <Page title={t('case', { reference })}>
+      <Loaded query={found}>{({ items }) => items.map((request) => <Row key={keyOf(request)} request={request} />)}</Loaded>
+    </Page>
+  );
+}
+
+export function Screen() {
+  const caseRef = useSearchParams()[0].get('case');
+  return caseRef === null ? <Requests /> : <OfCase caseRef={caseRef} />;
+}

@@ -1,8 +1,0 @@
-import type { Area } from '../app/area.js';
-
-/** Documents behind the records: what a monitor looks at without being led there. */
-export const SAMPLES: Area = {
-  folder: 'samples',
-  roles: ['monitor'],
-  screens: [{ path: '/samples', menu: 'menu', load: () => import('./samples.js') }],
-};

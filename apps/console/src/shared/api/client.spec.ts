@@ -1,0 +1,90 @@
+import { ask } from './prefetched-requests.js';
+
+const statuses: (number | Response)[] = [];
+const keys = new Set<string | null>();
+let post: (path: string, request: { body: object }) => Promise<unknown>;
+
+const ofNode = { fetch };
+beforeAll(async () => {
+  Object.assign(globalThis, {
+    location: { origin: 'https://console.example' },
+    addEventListener: () => undefined,
+    fetch: (request: Request | string) => {
+      if (typeof request !== 'string') keys.add(request.headers.get('idempotency-key'));
+      const status = statuses.shift() ?? 500;
+      return Promise.resolve(typeof status === 'number' ? Response.json({}, { status }) : status);
+    },
+  });
+  post = (await import('./client.js')).client.POST as typeof post;
+});
+afterAll(() => {
+  Object.assign(globalThis, ofNode);
+  for (const name of ['location', 'addEventListener']) Reflect.deleteProperty(globalThis, name);
+});
+
+/** For how many acts the server takes the same write, sent once for each of these answers. */
+async function actsOf(path: string, body: object, answers: readonly number[]): Promise<number> {
+  keys.clear();
+  statuses.push(...answers);
+  while (statuses.length > 0) await post(path, { body });
+  return keys.size;
+}
+
+test.each([
+  [[504, 201], 1],
+  [[504, 401, 403, 408, 429, 201], 1],
+  [[504, 409, 201], 2],
+  [[201, 201], 2],
+])('the same write, answered %j, is so many acts: %i', async (answers, acts) => {
+  expect(await actsOf('/api/returns', {}, answers)).toBe(acts);
+});
+
+test.each([
+  ['/api/returns/1/stop', { reasons: 'She is afraid.' }, 2],
+  ['/api/returns/1/stop/end', { reasons: 'She was heard.' }, 1],
+  ['/api/returns/1/objections', { grounds: 'She is afraid.' }, 2],
+  ['/api/suspensions', { country: 'AL' }, 2],
+  ['/api/support-requests/1/bar', { partnerId: '2' }, 2],
+  ['/api/returns/1/consents', { given: false }, 2],
+  ['/api/returns/1/consents', { given: true }, 1],
+  ['/api/returns/1/rechecks', { outcome: 'fails' }, 2],
+  ['/api/returns/1/rechecks', { outcome: 'holds' }, 1],
+])('after a lost answer a no is said anew, and a yes is not: %s %j', async (path, body, acts) => {
+  expect(await actsOf(path, body, [504, 201])).toBe(acts);
+});
+
+const EMPTY = { 'content-length': '0' };
+
+test.each([
+  ['a failure without a body', () => new Response(null, { status: 502, headers: EMPTY })],
+  ['the same of no known length', () => new Response(null, { status: 503 })],
+  ['the same called JSON', () => new Response(null, { status: 503, headers: { ...EMPTY, 'content-type': 'application/json' } })],
+  ['the page of a portal', () => new Response('<p>Welcome', { headers: { 'content-type': 'text/html' } })],
+  ['what comes from elsewhere', () => Object.defineProperty(Response.json({}), 'redirected', { value: true })],
+])('%s is no answer, to a write or to what was asked ahead', async (_, foreign) => {
+  keys.clear();
+  statuses.push(foreign(), 201, foreign());
+  await expect(post('/api/returns/1/concern', { body: {} })).rejects.toThrow('not an answer');
+  await post('/api/returns/1/concern', { body: {} });
+  expect(keys.size).toBe(1);
+  const { client } = await import('./client.js');
+  await ask('/auth/me', {}, 1);
+  await expect(client.GET('/auth/me')).rejects.toThrow('not an answer');
+});
+
+test.each([
+  ['/api/returns/2/consents', '/api/returns/2/consents', 201, 3],
+  ['/api/returns/2/consents', '/api/returns/2/retraction', 504, 3],
+  ['/api/subscriptions/duty', '/api/subscriptions/duty', 200, 3],
+  ['/api/returns/2/consents', '/api/returns/2/consents', 422, 2],
+  ['/api/returns/2/consents', '/api/returns/3/consents', 201, 2],
+  ['/api/returns', '/api/returns', 201, 2],
+  ['/api/returns', '/api/returns/search', 200, 2],
+])('%s lost, something else to %s answered %i, and the first again are %i acts', async (path, between, status, acts) => {
+  keys.clear();
+  statuses.push(504, status, 201);
+  await post(path, { body: { said: 'one' } });
+  await post(between, { body: { said: 'another' } });
+  await post(path, { body: { said: 'one' } });
+  expect(keys.size).toBe(acts);
+});

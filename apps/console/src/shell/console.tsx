@@ -1,0 +1,85 @@
+import { useLiveUpdates } from '../shared/api/live.js';
+import { AREAS } from '../areas.js';
+import i18next from 'i18next';
+import { lazy, Suspense, useEffect, useState } from 'react';
+import type { ComponentType } from 'react';
+import { Redirect, Route, Switch, useLocation } from 'wouter';
+import { Loading } from '../shared/ui/loading.js';
+import { homeOf, openTo } from '../shared/app/area.js';
+import type { ScreenOf } from './prefetch.js';
+import type { Area, ScreenAt } from '../shared/app/area.js';
+import { Boundary } from './error-boundary.js';
+import { Nowhere } from '../shared/app/not-found.js';
+import { useMe } from '../shared/app/person.js';
+import { Shell } from './shell.js';
+import { SignedInBeside } from './sign-in-popup.js';
+
+/** What a screen needs before it can be seen, fetched side by side: its module, its words, and those of the domain. */
+async function fetchScreen({ folder, words = [], load }: ScreenOf) {
+  const [module] = await Promise.all([load(), i18next.loadNamespaces([folder, ...words, 'terms'])]);
+  return { default: module.Screen };
+}
+
+const ready = new Map<ScreenAt['load'], ComponentType>();
+
+/** Fetches a screen before it is drawn: it then appears at once, and not after a sign that it loads. */
+export async function makeReady(screen: ScreenOf): Promise<void> {
+  ready.set(screen.load, (await fetchScreen(screen)).default);
+}
+
+function screenAt(screen: ScreenOf): ComponentType {
+  const Later = lazy(() => fetchScreen(screen));
+  return function Here() {
+    // Whichever it is, it stays while the screen is open, or everything typed in it would be gone.
+    const [Screen] = useState<ComponentType>(() => ready.get(screen.load) ?? Later);
+    return <Screen />;
+  };
+}
+
+/** One component for each screen, made once. */
+const screensOf = ({ folder, screens }: Area) => screens.map((screen) => ({ ...screen, Screen: screenAt({ ...screen, folder }) }));
+const WITH_SCREENS = AREAS.map((area) => ({ ...area, screens: screensOf(area) }));
+
+/** After everything that somebody waits for. */
+const SOON_MS = 3_000;
+
+async function fetchScreens({ folder, screens }: Area): Promise<void> {
+  // A browser may not try again what it could not fetch once.
+  if (!navigator.onLine) return;
+  for (const screen of screens) await makeReady({ ...screen, folder });
+}
+
+/** Where people arrive they do most of their work: its other screens are there before they go to them. */
+function useReady(area: Area | undefined): void {
+  useEffect(() => {
+    const soon = setTimeout(() => void (area && fetchScreens(area).catch(() => undefined)), SOON_MS);
+    return () => clearTimeout(soon);
+  }, [area]);
+}
+
+/** The screens of those areas that this person's roles open. */
+export function Console() {
+  const isLive = useLiveUpdates();
+  const { roles } = useMe();
+  const [path] = useLocation();
+  const areas = openTo(roles, WITH_SCREENS);
+  const screens = areas.flatMap((area) => area.screens);
+  const home = homeOf(areas, roles);
+  useReady(areas.find((area) => area.screens[0]?.path === home));
+  if (path === '/signed-in') return <SignedInBeside />;
+  return (
+    <Shell areas={areas} isLive={isLive}>
+      <Boundary key={path}>
+        <Suspense fallback={<Loading />}>
+          <Switch>
+            {screens.map((screen) => (
+              <Route key={screen.path} path={screen.path} component={screen.Screen} />
+            ))}
+            <Route path="/">{home === undefined ? <Nowhere /> : <Redirect to={home} replace />}</Route>
+            <Route component={Nowhere} />
+          </Switch>
+        </Suspense>
+      </Boundary>
+    </Shell>
+  );
+}

@@ -1,0 +1,48 @@
+import { Button, Paper } from '@mantine/core';
+import { lazy, memo, Suspense, useRef, useState } from 'react';
+import { useHelp } from '../shared/shortcuts/use-help.js';
+import { useMe } from '../shared/app/person.js';
+
+const PersonChoices = lazy(async () => ({ default: (await import('./person-choices.js')).PersonChoices }));
+
+/** What is in it comes when somebody first opens it: nobody signs out first. The browser itself opens it, closes it, and returns the focus. */
+export const PersonMenu = memo(function PersonMenu() {
+  const { name } = useMe();
+  const { help, shown } = useHelp();
+  const panel = useRef<HTMLDivElement>(null);
+  const [wasOpened, setOpened] = useState(false);
+  return (
+    <>
+      {shown}
+      <Button
+        variant="subtle"
+        color="gray"
+        maw={{ base: '10rem', sm: '20rem' }}
+        h="auto"
+        mih={36}
+        px={{ base: 4, sm: 'xs' }}
+        fz={{ base: 'xs', sm: 'sm' }}
+        c="inherit"
+        rightSection={<span aria-hidden>▾</span>}
+        styles={{ label: { whiteSpace: 'normal', overflowWrap: 'anywhere', textAlign: 'end', lineHeight: 1.2 } }}
+        aria-haspopup="dialog"
+        popoverTarget="person"
+        onClick={() => setOpened(true)}
+      >
+        {name}
+      </Button>
+      <Paper ref={panel} id="person" className="person" popover="auto" role="dialog" aria-label={name} withBorder shadow="md">
+        {wasOpened && (
+          <Suspense>
+            <PersonChoices
+              help={() => {
+                panel.current?.hidePopover();
+                help();
+              }}
+            />
+          </Suspense>
+        )}
+      </Paper>
+    </>
+  );
+});

@@ -1,8 +1,0 @@
-import type { Area } from '../app/area.js';
-
-/** Figures on all returns, without anybody in them. */
-export const STATISTICS: Area = {
-  folder: 'statistics',
-  roles: ['monitor', 'senior-officer', 'analyst'],
-  screens: [{ path: '/statistics', menu: 'menu', load: () => import('./statistics.js') }],
-};
