@@ -9,10 +9,10 @@ import { homeOf, openTo } from '../shared/app/area.js';
 import type { ScreenOf } from './prefetch.js';
 import type { Area, ScreenAt } from '../shared/app/area.js';
 import { Boundary } from './error-boundary.js';
-import { Nowhere } from '../shared/app/not-found.js';
+import { NotFound } from '../shared/app/not-found.js';
 import { useMe } from '../shared/app/person.js';
 import { Shell } from './shell.js';
-import { SignedInBeside } from './sign-in-popup.js';
+import { SignInPopup } from './sign-in-popup.js';
 
 /** What a screen needs before it can be seen, fetched side by side: its module, its words, and those of the domain. */
 async function fetchScreen({ folder, words = [], load }: ScreenOf) {
@@ -66,7 +66,7 @@ export function Console() {
   const screens = areas.flatMap((area) => area.screens);
   const home = homeOf(areas, roles);
   useReady(areas.find((area) => area.screens[0]?.path === home));
-  if (path === '/signed-in') return <SignedInBeside />;
+  if (path === '/signed-in') return <SignInPopup />;
   return (
     <Shell areas={areas} isLive={isLive}>
       <Boundary key={path}>
@@ -75,8 +75,8 @@ export function Console() {
             {screens.map((screen) => (
               <Route key={screen.path} path={screen.path} component={screen.Screen} />
             ))}
-            <Route path="/">{home === undefined ? <Nowhere /> : <Redirect to={home} replace />}</Route>
-            <Route component={Nowhere} />
+            <Route path="/">{home === undefined ? <NotFound /> : <Redirect to={home} replace />}</Route>
+            <Route component={NotFound} />
           </Switch>
         </Suspense>
       </Boundary>

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import type { Area } from '../shared/app/area.js';
-import { useEntryName } from './menu-label.js';
+import { useMenuLabel } from './menu-label.js';
 
 interface Props {
   readonly areas: readonly Area[];
@@ -15,7 +15,7 @@ interface Props {
 /** Any screen by its first letters. Opens and closes with Ctrl+K too. */
 export function Palette({ areas, asked }: Props) {
   const { t } = useTranslation();
-  const entryName = useEntryName();
+  const entryName = useMenuLabel();
   const [, go] = useLocation();
   useEffect(() => {
     spotlight.open();

@@ -4,7 +4,7 @@ import { api, useSessionOf } from '../shared/api/client.js';
 import { problemOf } from '../shared/api/problem.js';
 import { Loading } from '../shared/ui/loading.js';
 import { Console } from './console.js';
-import { NotIn } from './sign-in-required.js';
+import { SignInRequired } from './sign-in-required.js';
 import { Person } from '../shared/app/person.js';
 import type { Me } from '../shared/app/person.js';
 import { SessionNotice } from './session-notice.js';
@@ -57,7 +57,8 @@ export function SignedIn() {
   // Until somebody is in again: pulling the cable must not bring back what was hidden.
   const [hasEnded, setEnded] = useState(false);
   if (hasEnded ? session.isSuccess : problemOf(session.error)?.status === 401) setEnded(!hasEnded);
-  if (me === undefined) return failure === null ? <Loading /> : <NotIn because={failure} askAgain={() => void session.refetch()} />;
+  if (me === undefined)
+    return failure === null ? <Loading /> : <SignInRequired because={failure} askAgain={() => void session.refetch()} />;
   if (isSomebodyElse(me)) return <Loading />;
   return (
     <Person value={me}>

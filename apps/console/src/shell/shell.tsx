@@ -7,7 +7,7 @@ import { Link, useLocation } from 'wouter';
 import { askFor } from './prefetch.js';
 import type { Area, ScreenAt } from '../shared/app/area.js';
 import { Beside } from './error-boundary.js';
-import { useEntryName } from './menu-label.js';
+import { useMenuLabel } from './menu-label.js';
 import { installSoon } from './install.js';
 import { Offline } from './offline.js';
 import { PersonMenu } from './person-menu.js';
@@ -63,7 +63,7 @@ const Entry = memo(function Entry({ screen, label, current, onChoose }: EntryPro
 });
 
 function Menu({ area, entry, onChoose }: MenuProps) {
-  const entryName = useEntryName();
+  const entryName = useMenuLabel();
   const [here] = useLocation();
   return area.screens
     .filter((screen) => screen.menu !== undefined)

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 
 /** Where a sign-in beside a page whose session ended leads to: it closes itself, and the page goes on. */
-export function SignedInBeside() {
+export function SignInPopup() {
   const { t } = useTranslation();
   useEffect(() => {
     window.close();

@@ -25,7 +25,7 @@ interface Props {
 }
 
 /** Nobody is signed in, or nobody can say who: there is no network, or no answer. */
-export function NotIn({ because, askAgain }: Props) {
+export function SignInRequired({ because, askAgain }: Props) {
   if (problemOf(because)?.status === 401)
     return (
       <Welcome>

@@ -12,11 +12,11 @@ import { useOrganisations } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { InviteForm } from './invite-form.js';
 import { ReleaseForm } from './release-form.js';
 
-const OnePerson = lazy(() => import('../../partners/directory/link-accounts.js'));
+const LinkAccounts = lazy(() => import('../../partners/directory/link-accounts.js'));
 
 type Invitation = components['schemas']['AccountInvitationDto'];
 type Account = components['schemas']['AccountDto'];
@@ -82,7 +82,7 @@ function AccountCard({ account, invitedBy }: { readonly account: Account; readon
           <Text size="sm">{signedInAt === null ? t('account.never') : t('account.signed-in', { when: format.time(signedInAt) })}</Text>
         </Stack>
         {endedAt === null ? (
-          <SureButton
+          <ConfirmButton
             label={t('account.end')}
             about={name}
             consequence={t('account.end-sure', { name })}
@@ -152,7 +152,7 @@ export function Screen() {
       </Loaded>
       {invites === 'operator' && (
         <Suspense>
-          <OnePerson />
+          <LinkAccounts />
         </Suspense>
       )}
     </Page>

@@ -8,7 +8,7 @@ import { useAsRead } from '../../shared/ui/last-read.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useOrganisations } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { Particulars } from './alert-details.js';
+import { AlertDetails } from './alert-details.js';
 import { titleOf } from './alert-text.js';
 import { leadsOf } from './alert-links.js';
 
@@ -81,7 +81,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
             </Badge>
             <Text fw={600}>{title}</Text>
           </Group>
-          <Particulars alert={alert} />
+          <AlertDetails alert={alert} />
           <Group gap="sm">
             <Behind alert={alert} onRead={() => read.set(alert.version)} />
             <Text size="sm" c="dimmed">

@@ -33,7 +33,7 @@ function InWords({ about, what }: Particular) {
 }
 
 /** What an alert says beyond its title: what exactly happened, what the reader has to do, and by when. */
-export function Particulars({ alert }: { readonly alert: components['schemas']['AlertView'] }) {
+export function AlertDetails({ alert }: { readonly alert: components['schemas']['AlertView'] }) {
   const { t } = useTranslation('alerts');
   const format = useFormat();
   const tasks = tasksOf(alert, useMe().roles);

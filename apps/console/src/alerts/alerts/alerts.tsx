@@ -9,7 +9,7 @@ import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { AlertCard } from './alert-card.js';
 import type { Alert } from './alert-card.js';
-import { useOpen } from './open-alerts.js';
+import { useOpenAlerts } from './open-alerts.js';
 import { useRing } from './sound.js';
 import { gravestFirst } from './new-alerts.js';
 
@@ -28,7 +28,7 @@ export function Screen() {
   useRing(minSeverity, state === 'open' ? first?.items : undefined, alerts.refetch);
   // Portions go by the hour: what is grave and still open must not wait in a later one.
   const enabled = state === 'open' && minSeverity !== 'critical' && first?.nextCursor !== undefined;
-  const grave = [useOpen('critical', { enabled }), useOpen('high', { enabled })].filter(({ isEnabled }) => isEnabled);
+  const grave = [useOpenAlerts('critical', { enabled }), useOpenAlerts('high', { enabled })].filter(({ isEnabled }) => isEnabled);
   const ahead = gravestFirst([...grave.flatMap(({ data }) => data?.items ?? []), ...(first?.items ?? [])]);
   return (
     <Page

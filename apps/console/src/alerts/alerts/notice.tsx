@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { Alert } from './alert-card.js';
-import { useOpen } from './open-alerts.js';
+import { useOpenAlerts } from './open-alerts.js';
 import { gravestFirst, isAmong, isNewSince } from './new-alerts.js';
 
 const OWN_PAGE = '/alerts';
@@ -13,7 +13,7 @@ const News = lazy(() => import('./news.js'));
 export default function Notice() {
   const [here] = useLocation();
   // The grave ones by themselves: no number of others pushes one out of the list.
-  const lists = [useOpen('high'), useOpen('info', { limit: 20 })];
+  const lists = [useOpenAlerts('high'), useOpenAlerts('info', { limit: 20 })];
   const open = lists.flatMap(({ data }) => data?.items ?? []);
   /** What was there when the page was opened is no news. Where that could not be read, anything may have come since. */
   const [atFirst, setAtFirst] = useState<readonly Alert[]>();

@@ -4,7 +4,7 @@ import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 
 /** Whoever has left goes on being sent alerts for five weeks, unless somebody who answers for them says so. */
 export function Subscribers() {
@@ -28,7 +28,7 @@ export function Subscribers() {
                   <List.Item key={account}>
                     <bdi>{who}</bdi>
                     <Text size="sm">{t('about.account', { what: account })}</Text>
-                    <SureButton
+                    <ConfirmButton
                       label={t('subscribers.remove')}
                       about={who}
                       consequence={t('subscribers.consequence')}

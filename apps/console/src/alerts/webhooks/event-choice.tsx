@@ -18,7 +18,7 @@ const EVENTS = [
 const ALERTS = 'alerts';
 
 /** What is sent to a webhook: nothing, until something is chosen. */
-export function Wishes({ webhookId }: { readonly webhookId: string }) {
+export function EventChoice({ webhookId }: { readonly webhookId: string }) {
   const { t } = useTranslation(['webhooks', 'alerts']);
   const [topic, setTopic] = useState<string>(ALERTS);
   const [minSeverity, setSeverity] = useState<(typeof SEVERITIES)[number]>('info');

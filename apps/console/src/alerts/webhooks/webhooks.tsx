@@ -9,9 +9,9 @@ import { useKept } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { Deliveries } from './deliveries.js';
-import { Wishes } from './event-choice.js';
+import { EventChoice } from './event-choice.js';
 
 type Webhook = components['schemas']['WebhookView'];
 
@@ -54,21 +54,21 @@ function OneWebhook({ webhook: { webhookId, url, state, disabledReason } }: { re
             </Stack>
           </Alert>
         )}
-        <Wishes webhookId={webhookId} />
+        <EventChoice webhookId={webhookId} />
         <Deliveries webhookId={webhookId} />
         {renew.data !== undefined && <Secret secret={renew.data.secret} />}
         {error !== null && <ProblemNotice error={error} isWrite />}
         <Button size="xs" variant="default" w="fit-content" loading={test.isPending} onClick={() => test.mutate({ params })}>
           {t('test')}
         </Button>
-        <SureButton
+        <ConfirmButton
           label={t('renew')}
           about={name}
           consequence={t('renew-sure')}
           isSending={renew.isPending}
           act={() => renew.mutate({ params })}
         />
-        <SureButton
+        <ConfirmButton
           label={t('remove')}
           about={name}
           consequence={t('remove-sure')}

@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** Their link is sent to them and shown to nobody, not to whoever invites either. */
-export function LetInForm({ caseRef, onDone }: Props) {
+export function GrantAccessForm({ caseRef, onDone }: Props) {
   const { t } = useTranslation('beside');
   const { whoOf } = useFacts();
   const [typed, keep, forget] = useKept(`let in ${caseRef}`, EMPTY);

@@ -7,10 +7,10 @@ import { accountName } from '../history/account.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-const LetInForm = lazy(async () => ({ default: (await import('./grant-access-form.js')).LetInForm }));
+const GrantAccessForm = lazy(async () => ({ default: (await import('./grant-access-form.js')).GrantAccessForm }));
 
 /** Who stands by the person in this one case: their lawyer, guardian or counsellor sees it and nothing else. */
-export function Beside({ caseRef }: { readonly caseRef: string }) {
+export function Representatives({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('beside');
   const { whoOf } = useFacts();
   const [isOpen, setOpen] = useState(false);
@@ -52,7 +52,7 @@ export function Beside({ caseRef }: { readonly caseRef: string }) {
       {isSent && <Text role="status">{t('sent')}</Text>}
       {isOpen ? (
         <Suspense fallback={<Loading />}>
-          <LetInForm
+          <GrantAccessForm
             caseRef={caseRef}
             onDone={(wasSent) => {
               setSent(wasSent);

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
 import { accountName } from '../history/account.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { aboutThese, EachOutcome, orThrow, useEach } from './bulk-action.js';
+import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
 import type { Chosen } from './bulk-action.js';
 
 const EMPTY = { officer: '', team: '', deputy: '', from: '', until: '' };
@@ -16,7 +16,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
   const typed = { officer, team, deputy, from, until };
   const [isEmpty, setEmpty] = useState(false);
   const { data } = api.useQuery('get', '/api/returns/assignees');
-  const { run, outcomes, unread, isRunning, isFixed } = useEach(cases);
+  const { run, outcomes, unread, isRunning, isFixed } = useBulkAction(cases);
   const end = (): void => {
     forget();
     onDone();

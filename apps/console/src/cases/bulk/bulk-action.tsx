@@ -34,7 +34,7 @@ export async function orThrow<T>(answering: Promise<{ readonly data?: T; readonl
 }
 
 /** Does one thing to each of several cases, one after the other. What is refused for one leaves the others alone, and sent again only it is tried. */
-export function useEach(chosen: readonly Chosen[]) {
+export function useBulkAction(chosen: readonly Chosen[]) {
   const queries = useQueryClient();
   const [outcomes, setOutcomes] = useState<Outcomes>(new Map());
   const [isRunning, setRunning] = useState(false);
@@ -89,7 +89,7 @@ function Changed({ each: { caseRef, revision }, readOn }: { readonly each: Chose
 }
 
 /** For each case whether it was done, and if not why. */
-export function EachOutcome({ outcomes, unread }: Pick<ReturnType<typeof useEach>, 'outcomes' | 'unread'>) {
+export function EachOutcome({ outcomes, unread }: Pick<ReturnType<typeof useBulkAction>, 'outcomes' | 'unread'>) {
   const { t } = useTranslation('bulk');
   if (outcomes.size === 0) return null;
   return (

@@ -3,15 +3,15 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
 import { slugOf } from '../../shared/api/problem.js';
-import { LeftAt } from '../journey/departure-time.js';
+import { DepartureTime } from '../journey/departure-time.js';
 import { whenClocksShow } from '../../shared/ui/local-time.js';
-import { EachOutcome, orThrow, useEach } from './bulk-action.js';
+import { EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
 import type { Chosen } from './bulk-action.js';
 
 /** Several people who left on one journey. Each departure is judged by itself: whoever is not cleared is not recorded as gone. */
 export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
   const { t } = useTranslation(['bulk', 'journey']);
-  const { run, outcomes, unread, isRunning } = useEach(cases);
+  const { run, outcomes, unread, isRunning } = useBulkAction(cases);
   // The desk may be in another zone than the airport, and the list knows no journey.
   const [hour, setHour] = useState({ local: '', zone: '' });
   // "Now" has to be said: last looks that were ticked during the flight would clear them.
@@ -34,7 +34,7 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[
     >
       <Stack>
         <Text>{t('depart-explained')}</Text>
-        {!isNow && <LeftAt label={t('depart-when')} required hour={hour} onChange={setHour} />}
+        {!isNow && <DepartureTime label={t('depart-when')} required hour={hour} onChange={setHour} />}
         <Checkbox label={t('depart-now')} checked={isNow} onChange={({ currentTarget }) => setNow(currentTarget.checked)} />
         <EachOutcome outcomes={outcomes} unread={unread} />
         {wasDated && [...outcomes.values()].some((outcome) => slugOf(outcome) === 'not-cleared') && (

@@ -9,9 +9,9 @@ import { FileField } from '../case/file-field.js';
 import { EMPTY_PAPER, PaperDates, PaperIssuer, PaperOutcome, PaperPlace, recordOf } from '../case/evidence-fields.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { companionsOf } from '../travellers/who-travels.js';
-import { Whom } from '../travellers/person-picker.js';
+import { PersonPicker } from '../travellers/person-picker.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { aboutThese, EachOutcome, orThrow, useEach } from './bulk-action.js';
+import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
 import type { Chosen } from './bulk-action.js';
 
 const EMPTY = { ...EMPTY_PAPER, kind: '', whom: {} as Readonly<Record<string, string>> };
@@ -30,7 +30,7 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
   const { nameOf } = useFacts();
   const [typed, setTyped, forget] = useKept(`document ${aboutThese(cases)}`, EMPTY);
   const [file, setFile] = useState<File | null>(null);
-  const { run, outcomes, unread, isRunning, isFixed } = useEach(cases);
+  const { run, outcomes, unread, isRunning, isFixed } = useBulkAction(cases);
   const { kind, whom } = typed;
   // The list does not say who travels along.
   const found = useQueries({
@@ -108,7 +108,7 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
             legend={t('case', { reference: planned.caseRef.slice(-8) })}
             disabled={isRunning || recorded.has(planned.caseRef)}
           >
-            <Whom
+            <PersonPicker
               planned={planned}
               value={whom[planned.caseRef] ?? ''}
               onChange={(one) => change({ whom: { ...whom, [planned.caseRef]: one } })}

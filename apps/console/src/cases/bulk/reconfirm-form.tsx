@@ -9,7 +9,7 @@ import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
-import { aboutThese, EachOutcome, orThrow, useEach } from './bulk-action.js';
+import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
 import type { Chosen } from './bulk-action.js';
 
 /** Why a decision still holds, and against which suspension that was written: it says nothing of another one. */
@@ -125,7 +125,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
 export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
   const { t } = useTranslation(['bulk', 'case']);
   const [said, keep, forget] = useKept(`reconfirm ${aboutThese(cases)}`, NOTHING);
-  const { run, outcomes, unread, isRunning } = useEach(cases);
+  const { run, outcomes, unread, isRunning } = useBulkAction(cases);
   const end = (): void => {
     forget();
     onDone();

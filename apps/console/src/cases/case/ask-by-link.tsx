@@ -7,7 +7,7 @@ import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { personsOf, Whom } from '../travellers/person-picker.js';
+import { personsOf, PersonPicker } from '../travellers/person-picker.js';
 import { companionsOf } from '../travellers/who-travels.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -82,7 +82,7 @@ function AskForm({ planned, kind }: FormProps) {
     >
       <Stack>
         {/* Where nobody is named, what they certify counts for everybody who travels. */}
-        <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} isOne />
+        <PersonPicker planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} isOne />
         {companionsOf(planned).length > 0 && (
           <TextInput
             {...field('label')}

@@ -99,7 +99,7 @@ const GOING_AHEAD = new Set<PlannedReturn['turn']['about']>([
 ]);
 
 /** The first thing to read: may this person be returned, and if not, who must do what by when. The API says it (design 8), but for a doubt. */
-export function Answer({ planned }: { readonly planned: PlannedReturn }) {
+export function CaseVerdict({ planned }: { readonly planned: PlannedReturn }) {
   const { inDoubt } = useHelpInDoubt(planned);
   if (inDoubt.length === 0 || !GOING_AHEAD.has(planned.turn.about)) return <Turn planned={planned} />;
   const state = planned.state === 'suspended' ? 'suspended' : 'awaiting-support';

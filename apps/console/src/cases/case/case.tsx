@@ -7,22 +7,22 @@ import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
 import { Departure } from '../journey/departure.js';
 import { WhoItIs } from '../oversight/client-file.js';
 import { ConsentsOnDemand } from '../oversight/consents.js';
-import { Supply } from '../samples/supply-documents.js';
-import { Beside } from '../beside/representatives.js';
+import { SupplyDocuments } from '../samples/supply-documents.js';
+import { Representatives } from '../beside/representatives.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { Answer } from './case-verdict.js';
+import { CaseVerdict } from './case-verdict.js';
 import { Decision } from './decision.js';
 import { Documents } from './documents.js';
 import { Draft } from './draft.js';
-import { EarlierFiles } from './linked-cases.js';
+import { LinkedCases } from './linked-cases.js';
 import { Facts } from './facts.js';
 import { FileNumbers } from './file-numbers.js';
 import { Headline } from './headline.js';
 import { Hints } from './hints.js';
-import { LeftAnswers } from './unsent-answers.js';
+import { UnsentAnswers } from './unsent-answers.js';
 import { Objections } from './objections.js';
-import { OtherActs } from './other-actions.js';
+import { OtherActions } from './other-actions.js';
 import type { PlannedReturn } from './planned-return.js';
 import { Questions } from './questions.js';
 import { useHistoryAsNewAs } from './read-marks.js';
@@ -33,10 +33,10 @@ import { Steps } from './steps.js';
 import { Stop } from './stop.js';
 import { Support } from './support.js';
 import { Timeline } from './timeline.js';
-import { Unfiled } from './failed-uploads.js';
+import { FailedUploads } from './failed-uploads.js';
 
 const Travellers = lazy(() => import('../travellers/travellers.js'));
-const Correct = lazy(() => import('../travellers/correct-identity.js'));
+const CorrectIdentity = lazy(() => import('../travellers/correct-identity.js'));
 
 const REVIEWED_WITHIN_MS = 1_500;
 
@@ -55,12 +55,12 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
   return (
     <>
       {current.revision > read && <ChangedMeanwhile planned={current} read={read} readOn={readOn} />}
-      <Answer planned={planned} />
+      <CaseVerdict planned={planned} />
       <Steps planned={planned} />
-      <EarlierFiles planned={planned} />
+      <LinkedCases planned={planned} />
       <Objections planned={planned} />
       <Safeguards planned={planned} />
-      <LeftAnswers planned={planned} />
+      <UnsentAnswers planned={planned} />
       <Hints planned={planned} />
       <Questions planned={planned} />
       <Facts planned={planned} />
@@ -70,7 +70,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
       <Support planned={planned} />
       <Decision planned={planned} />
       <Departure planned={planned} />
-      <Supply planned={planned} />
+      <SupplyDocuments planned={planned} />
       <Documents planned={planned} />
       <ConsentsOnDemand planned={planned} />
       <Responsible planned={planned} onHandedOver={onHandedOver} />
@@ -83,12 +83,12 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
           planned={planned}
           actsOn={(personRef, known) => (
             <Suspense>
-              <Correct planned={planned} personRef={personRef} known={known} />
+              <CorrectIdentity planned={planned} personRef={personRef} known={known} />
             </Suspense>
           )}
         />
       </section>
-      <Beside caseRef={caseRef} />
+      <Representatives caseRef={caseRef} />
       <Timeline caseRef={caseRef} />
       <Group>
         <ReviewsOnDemand caseRef={caseRef} />
@@ -96,7 +96,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
           {t('report.open')}
         </Button>
       </Group>
-      <OtherActs planned={planned} />
+      <OtherActions planned={planned} />
       <Stop planned={planned} />
     </>
   );
@@ -132,10 +132,10 @@ export function Screen() {
         {(planned) => (
           <>
             <Headline planned={planned} />
-            <Unfiled caseRef={caseRef} />
+            <FailedUploads caseRef={caseRef} />
             {planned.state === 'draft' ? (
               <>
-                <Answer planned={planned} />
+                <CaseVerdict planned={planned} />
                 <Draft planned={planned} refetch={found.refetch} />
               </>
             ) : (

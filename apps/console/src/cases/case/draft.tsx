@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { ReturnForm } from '../officer/register/return-form.js';
 import { bodyOf, typedOf } from '../officer/register/typed-return.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -47,7 +47,7 @@ export function Draft({
           await refetch();
         }}
       />
-      <SureButton
+      <ConfirmButton
         label={t('register.discard')}
         about={t('case.title', { reference: caseRef.slice(-8) })}
         consequence={t('register.discard-sure')}

@@ -24,7 +24,7 @@ function ordered(ways: readonly Way[], anyway: ReadonlySet<string>): readonly Wa
  * The ways of each safeguard, the easiest first for whoever has to satisfy all of them: a paper that another one needs as well is no
  * further work.
  */
-export function easiestWays(safeguards: readonly WaysOf[]): ReadonlyMap<string, readonly Way[]> {
+export function easiestOptions(safeguards: readonly WaysOf[]): ReadonlyMap<string, readonly Way[]> {
   const indispensable = safeguards.flatMap(({ ways: [first = [], ...others] }) =>
     papersOf(first).filter((paper) => others.every((way) => papersOf(way).includes(paper))),
   );

@@ -8,14 +8,14 @@ import type { components } from '../../shared/api/schema.js';
 import { fileDocument } from '../../shared/api/send-file.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { Whom } from '../travellers/person-picker.js';
+import { PersonPicker } from '../travellers/person-picker.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { FileField } from './file-field.js';
 import { useAlsoFrom } from './missing-evidence.js';
 import { EMPTY_PAPER, issuersOf, PaperDates, PaperIssuer, PaperOutcome, PaperPlace, recordOf } from './evidence-fields.js';
 import type { PlannedReturn } from './planned-return.js';
-import { useUnfiled } from './failed-uploads.js';
+import { useFailedUploads } from './failed-uploads.js';
 
 type Evidence = components['schemas']['EvidenceBody'];
 
@@ -49,7 +49,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   const ticked = typed.also.filter((each) => also.includes(each));
   /** On record as it was typed: whoever tries again because the file did not arrive makes no second one. */
   const [recorded, setRecorded] = useState<{ readonly as: typeof typed; readonly evidenceIds: readonly string[] }>();
-  const sayFailed = useUnfiled(caseRef, forget);
+  const sayFailed = useFailedUploads(caseRef, forget);
   const record = async (): Promise<readonly string[]> => {
     const evidence = {
       ...(typed.outcome === 'favourable' && ticked.length > 0 ? { kinds: [kind, ...ticked] } : { kind }),
@@ -114,7 +114,7 @@ export function EvidenceForm(props: Props) {
         <Fieldset variant="unstyled" disabled={isSending || isRecorded}>
           <Stack>
             <PaperOutcome {...fields} autoFocus={autoFocus} />
-            <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
+            <PersonPicker planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
             <PaperIssuer {...fields} destination={planned.facts['destinationCountry']} />
             {mayBeOwn && (
               <Checkbox

@@ -9,11 +9,11 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { factsOver, listOver } from '../../shared/ui/merge-edits.js';
 import { FactField } from './fact-field.js';
 import type { FactName, Facts as Stated } from './fact-field.js';
-import { HappenedAgain } from './recurring-risk.js';
+import { RecurringRisk } from './recurring-risk.js';
 import { PlacesOfRisk } from './places-of-risk.js';
 import type { PlaceOfRisk } from './places-of-risk.js';
 import type { PlannedReturn } from './planned-return.js';
-import { Disclosed, Said } from './recorded-facts.js';
+import { Disclosed, RecordedFacts } from './recorded-facts.js';
 
 interface Typed {
   readonly earliest?: string;
@@ -44,7 +44,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
   const say = (facts: Typed['facts']): void => keep({ ...typed, facts: { ...typed.facts, ...facts } });
   const { again = [] } = typed;
   const sayAgain = (facts: readonly FactName[]): void => keep({ ...typed, again: facts });
-  const besides = (fact: FactName) => <HappenedAgain planned={planned} fact={fact} saidOf={saidOf} again={again} sayAgain={sayAgain} />;
+  const besides = (fact: FactName) => <RecurringRisk planned={planned} fact={fact} saidOf={saidOf} again={again} sayAgain={sayAgain} />;
   const earliest = typed.earliest ?? travelWindow?.earliest ?? '';
   const latest = typed.latest ?? travelWindow?.latest ?? '';
   const isMoved = typed.earliest !== undefined || typed.latest !== undefined;
@@ -83,7 +83,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <TextInput {...day('earliest', earliest)} />
           <TextInput {...day('latest', latest)} />
-          <Said known={known} saidOf={saidOf} say={say} besides={besides} error={revise.error} />
+          <RecordedFacts known={known} saidOf={saidOf} say={say} besides={besides} error={revise.error} />
         </SimpleGrid>
         <FactField fact="traffickingPlaces" saidOf={saidOf} say={say} />
         <PlacesOfRisk

@@ -20,7 +20,7 @@ const nameOf = (caseRef: string): string => `unfiled ${caseRef.slice(-8)}`;
  * A record that satisfies its safeguard takes its form away, before its file fails or just after. The form says here what has failed,
  * or that nothing has any more; once it is gone the page shows it, and what was typed, being on record, is forgotten.
  */
-export function useUnfiled(caseRef: string, forgetTyped: () => void): (failed: Failed | undefined) => void {
+export function useFailedUploads(caseRef: string, forgetTyped: () => void): (failed: Failed | undefined) => void {
   const last = useRef<Failed>(undefined);
   const isShown = useRef(true);
   const handOver = useCallback(() => {
@@ -93,7 +93,7 @@ function One({ caseRef, failed }: { readonly caseRef: string; readonly failed: F
 }
 
 /** Files that did not arrive and have no form left to say so, one after the other. */
-export function Unfiled({ caseRef }: { readonly caseRef: string }) {
+export function FailedUploads({ caseRef }: { readonly caseRef: string }) {
   const [[failed]] = useKept<readonly Failed[]>(nameOf(caseRef), []);
   return failed && <One key={failed.evidenceIds.join()} caseRef={caseRef} failed={failed} />;
 }

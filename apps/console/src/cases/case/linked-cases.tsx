@@ -14,7 +14,7 @@ type Said = Omit<components['schemas']['NamedFileDto'], 'fileRef'>;
 const OUTCOMES = ['open', 'refused', 'suspended'] as const satisfies readonly Said['outcome'][];
 
 /** Somebody who has another file: how it stands is said by whoever looked, so that nobody travels on the one in spite of the other. */
-export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
+export function LinkedCases({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, revision, state, relatedFiles, halts, haltsForOthers } = planned;
   const { t } = useTranslation(['case', 'officer']);
   const called = useOrganisations();

@@ -3,7 +3,7 @@ import { EVIDENCE_ISSUERS, SAYS_UNTIL_WHEN } from '@safeguard/vocabulary/evidenc
 import { useMemo } from 'react';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
-import { easiestWays, papersOf } from './easiest-options.js';
+import { easiestOptions, papersOf } from './easiest-options.js';
 import type { PlannedReturn } from './planned-return.js';
 import { readsReviews } from './safeguard-reasons.js';
 
@@ -11,21 +11,21 @@ import { readsReviews } from './safeguard-reasons.js';
 const ALONE: readonly string[] = ['EV-34', 'EV-12', ...SAYS_UNTIL_WHEN];
 
 /** How each open safeguard could be satisfied, the easiest way first; none for whoever reads no reviews. */
-export function useWays({ review }: PlannedReturn) {
+export function useSafeguardOptions({ review }: PlannedReturn) {
   const isReader = readsReviews(useMe().roles);
   const params = { path: { reviewId: review?.reviewId ?? '' } };
   // What is typed stays where it is while a new review is read.
   const options = { enabled: review !== null && isReader, placeholderData: keepPreviousData };
   const query = api.useQuery('get', '/api/risk-reviews/{reviewId}/ways', { params }, options);
   const { data, isPlaceholderData } = query;
-  const ways = useMemo(() => ({ askFirst: data?.askFirst ?? [], easiest: easiestWays(data?.safeguards ?? []) }), [data]);
+  const ways = useMemo(() => ({ askFirst: data?.askFirst ?? [], easiest: easiestOptions(data?.safeguards ?? []) }), [data]);
   /** Whether they are those of the last review. */
   return { ...ways, query, isCurrent: data !== undefined && !isPlaceholderData };
 }
 
 /** What else the case still needs from the same hand: a lawyer's advice is often five records in one letter. */
 export function useAlsoFrom(planned: PlannedReturn, kind: string): (issuer: string) => readonly string[] {
-  const { easiest } = useWays(planned);
+  const { easiest } = useSafeguardOptions(planned);
   const needed = new Set([...easiest.values()].flatMap(([way = []]) => papersOf(way)));
   const isOnFile = (paper: string): boolean =>
     planned.evidence.some((each) => each.counts && each.kind === paper && each.outcome === 'favourable');

@@ -17,9 +17,9 @@ import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
 import { Attempts } from './attempts.js';
 import { WordsLost } from './hold.js';
 import type { PlannedReturn } from './planned-return.js';
-import { possibleActs } from './possible-actions.js';
+import { possibleActions } from './possible-actions.js';
 import type { Act } from './possible-actions.js';
-import { NO_DETAILS, useRareActs } from './rare-actions.js';
+import { NO_DETAILS, useRareActions } from './rare-actions.js';
 import type { Details } from './rare-actions.js';
 import { Unread, useReadMarks } from './read-marks.js';
 
@@ -168,7 +168,7 @@ function More({ act, planned, details, tell }: MoreProps) {
 }
 
 /** What happens more rarely: the plan ends, somebody is gone, somebody comes back, the case is closed. */
-export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
+export function OtherActions({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const [chosen, choose] = useState<Act>();
   const fields = `other ${planned.caseRef}`;
@@ -181,8 +181,8 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
   const [, , forgetWhy] = useKept(why, '');
   const read = useReadMarks(why, planned, fields);
   const [lost, setLost] = useState<string>();
-  const send = useRareActs(planned, read.readMarks, setLost);
-  const possible = possibleActs(planned, useMe().roles.includes('senior-officer'));
+  const send = useRareActions(planned, read.readMarks, setLost);
+  const possible = possibleActions(planned, useMe().roles.includes('senior-officer'));
   if (possible.length === 0) return null;
   const end = (): void => {
     forget();

@@ -1,4 +1,4 @@
-import { possibleActs } from './possible-actions.js';
+import { possibleActions } from './possible-actions.js';
 
 test.each([
   ['departed', false, true],
@@ -8,5 +8,5 @@ test.each([
   ['suspended', false, false],
   ['approved', false, false],
 ] as const)('%s, and the server takes a late refusal: %s → a refused entry is offered: %s', (state, lateRefusalPossible, isOffered) => {
-  expect(possibleActs({ state, lateRefusalPossible, party: null, facts: {} }, false).includes('entry-refused')).toBe(isOffered);
+  expect(possibleActions({ state, lateRefusalPossible, party: null, facts: {} }, false).includes('entry-refused')).toBe(isOffered);
 });

@@ -38,7 +38,7 @@ const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-pa
 
 type Standing = Pick<PlannedReturn, 'state' | 'lateRefusalPossible' | 'party' | 'facts'>;
 
-export function possibleActs({ state, lateRefusalPossible, party, facts }: Standing, isSenior: boolean): readonly Act[] {
+export function possibleActions({ state, lateRefusalPossible, party, facts }: Standing, isSenior: boolean): readonly Act[] {
   return (Object.keys(ACTS) as Act[]).filter(
     (act) =>
       ((ACTS[act] as readonly State[]).includes(state) || (act === 'entry-refused' && lateRefusalPossible)) &&

@@ -10,10 +10,10 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { AnswersForm } from './answers-form.js';
 import { Asked, askedFor, askedInVain, isToAsk, useAnswers, useTyped } from './safeguard-questions.js';
-import { useWays } from './missing-evidence.js';
+import { useSafeguardOptions } from './missing-evidence.js';
 import type { PlannedReturn } from './planned-return.js';
 
-const Decides = lazy(() => import('../../shared/rules/affected-rules.js'));
+const AffectedRules = lazy(() => import('../../shared/rules/affected-rules.js'));
 const Compared = lazy(async () => ({ default: (await import('../history/reviews.js')).Compared }));
 
 type Question = components['schemas']['DecisiveAnswerView'];
@@ -31,7 +31,7 @@ function Why({ question: { fact, couldClose, couldMakeAdverse } }: { readonly qu
       </Anchor>
       {isOpen && (
         <Suspense fallback={<Loading />}>
-          <Decides fact={fact} {...(codes.length === 0 ? {} : { codes })} />
+          <AffectedRules fact={fact} {...(codes.length === 0 ? {} : { codes })} />
         </Suspense>
       )}
     </div>
@@ -47,7 +47,7 @@ export function Questions({ planned }: { readonly planned: PlannedReturn }) {
   const [isAll, setAll] = useState(false);
   /** The review that knew nothing of the last answers. */
   const [before, setBefore] = useState<string>();
-  const { askFirst } = useWays(planned);
+  const { askFirst } = useSafeguardOptions(planned);
   const toAsk = askFirst.filter(({ fact }) => isToAsk(fact, planned));
   const open = toAsk.filter(({ fact }) => askedInVain(fact, planned) === undefined);
   // What nobody knows is not asked again before the others; somebody may find it out.

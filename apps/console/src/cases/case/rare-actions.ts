@@ -28,7 +28,7 @@ export type Details = typeof NO_DETAILS;
 type Outside = components['schemas']['DepartureOutsideDto'];
 type Retraction = components['schemas']['RetractionDto'];
 
-export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[], onWordsLost: (words: string) => void) {
+export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: string[], onWordsLost: (words: string) => void) {
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
   const outside = api.useMutation('post', '/api/returns/{caseRef}/departure-outside');
   const abort = api.useMutation('post', '/api/returns/{caseRef}/departure-aborted');

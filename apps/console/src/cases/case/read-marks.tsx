@@ -7,7 +7,7 @@ import { Family } from '../travellers/family.js';
 import { asRead } from '../../shared/ui/last-read.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import type { PlannedReturn } from './planned-return.js';
-import { ReadFirst } from './unread-changes.js';
+import { UnreadChanges } from './unread-changes.js';
 
 interface Read {
   readonly readMarks: string[];
@@ -56,9 +56,9 @@ export function Unread({ planned, readMarks, readOn }: Read & { readonly planned
   const isMeant = ({ id, kind }: Entry): boolean =>
     unread.includes(id) || (kind === 'approval-suspended' && unread.includes('suspension:'));
   return (
-    <ReadFirst caseRef={planned.caseRef} isMeant={isInHistory ? isMeant : undefined} readOn={readOn}>
+    <UnreadChanges caseRef={planned.caseRef} isMeant={isInHistory ? isMeant : undefined} readOn={readOn}>
       {unread.includes('review:') && <Text size="sm">{t('changed.review')}</Text>}
       <Family planned={planned} title={t('changed.relative')} isMeant={(caseRef) => unread.includes(`relative:${caseRef}`)} />
-    </ReadFirst>
+    </UnreadChanges>
   );
 }

@@ -4,7 +4,7 @@ import { useLatest } from '../history/latest.js';
 import { asRead } from '../../shared/ui/last-read.js';
 import { isTypedAbout } from '../../shared/ui/form-state.js';
 import type { PlannedReturn } from './planned-return.js';
-import { ReadFirst } from './unread-changes.js';
+import { UnreadChanges } from './unread-changes.js';
 
 interface Read {
   readonly read: number;
@@ -51,7 +51,7 @@ export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn 
   // While no news arrives the case is polled and its history is not.
   useEffect(() => void refetch(), [refetch, revision]);
   return (
-    <ReadFirst
+    <UnreadChanges
       caseRef={caseRef}
       isMeant={({ changed }) => typeof changed['revision'] === 'number' && changed['revision'] > read}
       readOn={readOn}

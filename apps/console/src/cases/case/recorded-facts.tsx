@@ -8,7 +8,7 @@ import { judgedAs } from './safeguard-questions.js';
 import { ASKED, FactField } from './fact-field.js';
 import type { FactName, SayFacts } from './fact-field.js';
 
-const Decides = lazy(() => import('../../shared/rules/affected-rules.js'));
+const AffectedRules = lazy(() => import('../../shared/rules/affected-rules.js'));
 
 /** Where somebody goes, on which way, and who can take them in there: asked of everybody. */
 const ALWAYS = [
@@ -32,7 +32,7 @@ interface Props extends SayFacts {
 }
 
 /** What is known, to be corrected, and whatever else somebody has learnt. */
-export function Said({ known, theirs = ASKED, besides, ...field }: Props) {
+export function RecordedFacts({ known, theirs = ASKED, besides, ...field }: Props) {
   const { t } = useTranslation(['facts', 'case']);
   const { nameOf } = useFacts();
   const [isExplained, explain] = useState(false);
@@ -53,7 +53,7 @@ export function Said({ known, theirs = ASKED, besides, ...field }: Props) {
           {besides?.(fact)}
           {isExplained && (
             <Suspense fallback={<Loading />}>
-              <Decides fact={judgedAs(fact)} />
+              <AffectedRules fact={judgedAs(fact)} />
             </Suspense>
           )}
         </Stack>

@@ -13,7 +13,7 @@ interface Props extends Pick<SayFacts, 'saidOf'> {
 }
 
 /** A box under each danger on file: its `yes` alone would be no news. One that is ticked stays in sight, since it is sent. */
-export function HappenedAgain({ planned, fact, saidOf, again, sayAgain }: Props) {
+export function RecurringRisk({ planned, fact, saidOf, again, sayAgain }: Props) {
   const { t } = useTranslation('facts');
   const { nameOf } = useFacts();
   const isTicked = again.includes(fact);

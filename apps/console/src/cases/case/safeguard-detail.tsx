@@ -7,11 +7,11 @@ import { useRules } from '../../shared/rules/rules.js';
 import { useBecause } from '../travellers/who-travels.js';
 import { WORLD } from '../../countries/world/area.js';
 import type { Step } from './easiest-options.js';
-import { Lift } from './waiver.js';
+import { Waiver } from './waiver.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 import type { Reasons } from './safeguard-reasons.js';
-import { Way } from './safeguard-option.js';
+import { SafeguardOption } from './safeguard-option.js';
 
 const Figures = lazy(() => import('../history/figures.js'));
 
@@ -58,7 +58,7 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
       {shortest.length === 0 ? (
         <Text>{isFoundAgainst ? t('safeguard.finding') : wordingOf(open.code, 'remedy', open.nextStep)}</Text>
       ) : (
-        <Way planned={planned} safeguard={open.code} way={shortest} />
+        <SafeguardOption planned={planned} safeguard={open.code} way={shortest} />
       )}
       {others.length > 0 && !isWider && (
         <Button variant="subtle" w="fit-content" onClick={() => widen(true)}>
@@ -68,10 +68,10 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
       {isWider &&
         others.map((way) => (
           <Fieldset key={JSON.stringify(way)} legend={t('safeguard.instead')}>
-            <Way planned={planned} safeguard={open.code} way={way} />
+            <SafeguardOption planned={planned} safeguard={open.code} way={way} />
           </Fieldset>
         ))}
-      {mayLift && <Lift planned={planned} open={open} />}
+      {mayLift && <Waiver planned={planned} open={open} />}
       <Spoiler maxHeight={0} showLabel={t('safeguard.sources')} hideLabel={t('safeguard.hide-sources')}>
         <Text size="sm" lang="en" dir="auto">
           {open.code} · {open.source}

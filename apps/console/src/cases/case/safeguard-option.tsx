@@ -119,7 +119,7 @@ interface Props {
 }
 
 /** A way to satisfy a safeguard, to be gone here: what nobody knows is answered, what is missing is recorded. */
-export function Way({ planned, safeguard, way }: Props) {
+export function SafeguardOption({ planned, safeguard, way }: Props) {
   const { t } = useTranslation('case');
   const { nameOf, whoOf } = useFacts();
   const mayAnswer = isAuthority(useMe().roles);

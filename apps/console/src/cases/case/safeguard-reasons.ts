@@ -20,7 +20,7 @@ const reasonsOf = ({ safeguards, destination }: components['schemas']['RiskRevie
 });
 
 /** Why safeguards stand, as the last review found. */
-export function useReasonsBehind({ caseRef, review }: PlannedReturn) {
+export function useSafeguardReasons({ caseRef, review }: PlannedReturn) {
   const isReader = readsReviews(useMe().roles);
   // What is typed stays where it is while a new review is read.
   const asked = { placeholderData: keepPreviousData };

@@ -4,9 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { isTypedAbout } from '../../shared/ui/form-state.js';
 import { Failed } from '../../shared/ui/loading.js';
 import { useTitles } from '../../shared/ui/titles.js';
-import { useWays } from './missing-evidence.js';
+import { useSafeguardOptions } from './missing-evidence.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
-import { useReasonsBehind } from './safeguard-reasons.js';
+import { useSafeguardReasons } from './safeguard-reasons.js';
 import { SafeguardDetail } from './safeguard-detail.js';
 
 function Heading({ open }: { readonly open: OpenSafeguard }) {
@@ -33,8 +33,8 @@ function useReviewed({ caseRef, review, openSafeguards }: PlannedReturn): Pick<P
 export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer']);
   const { openSafeguards, review } = useReviewed(planned);
-  const reasons = useReasonsBehind(planned);
-  const { easiest, query: ways } = useWays(planned);
+  const reasons = useSafeguardReasons(planned);
+  const { easiest, query: ways } = useSafeguardOptions(planned);
   if (review === null) return null;
   const hasLeftCleared = typeof planned.approval?.clearedReviewId === 'string';
   return (

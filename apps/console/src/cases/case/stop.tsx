@@ -7,7 +7,7 @@ import { useKinds } from '../history/kinds.js';
 import { useCauses } from '../../shared/reasons/reasons.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { TextForm } from '../../shared/ui/text-form.js';
-import { Halt } from './hold.js';
+import { Hold } from './hold.js';
 import { hasEnded, isStopped, OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { Unread, useReadMarks } from './read-marks.js';
@@ -99,15 +99,15 @@ export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   const isHalted = isStopped(planned);
   const hasRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
-    return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
+    return <Hold caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
   if (hasEnded(planned.state)) return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
   if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
   return (
     <>
       {hasRelease && <Release planned={planned} />}
-      <Halt caseRef={planned.caseRef} isHalted={isHalted} id={hasRelease ? 'stop-again' : 'stop'}>
+      <Hold caseRef={planned.caseRef} isHalted={isHalted} id={hasRelease ? 'stop-again' : 'stop'}>
         {!hasRelease && <OtherHalts planned={planned} />}
-      </Halt>
+      </Hold>
     </>
   );
 }

@@ -12,7 +12,7 @@ interface Props extends AlertProps {
 }
 
 /** What came while somebody was writing. What could not be shown cannot have been read: the button waits for the history. */
-export function ReadFirst({ caseRef, isMeant, readOn, children, ...placing }: Props) {
+export function UnreadChanges({ caseRef, isMeant, readOn, children, ...placing }: Props) {
   const { t } = useTranslation('case');
   const { isSuccess, fetchStatus } = useLatest(caseRef, isMeant !== undefined);
   const isShown = isMeant === undefined || (isSuccess && fetchStatus === 'idle');

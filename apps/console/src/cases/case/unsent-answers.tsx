@@ -3,15 +3,15 @@ import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useInWords } from '../../shared/facts/in-words.js';
 import { askedFor, unknownIn, useLeftAnswers } from './safeguard-questions.js';
-import { useWays } from './missing-evidence.js';
+import { useSafeguardOptions } from './missing-evidence.js';
 import type { PlannedReturn } from './planned-return.js';
 
 /** What somebody typed and no form sends any more: neither sent nor forgotten before they have seen it. */
-export function LeftAnswers({ planned }: { readonly planned: PlannedReturn }) {
+export function UnsentAnswers({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const { nameOf } = useFacts();
   const inWords = useInWords();
-  const { askFirst, easiest, isCurrent } = useWays(planned);
+  const { askFirst, easiest, isCurrent } = useSafeguardOptions(planned);
   const needed = [...easiest.values()].flat().flatMap((way) => unknownIn(way, planned));
   const asked = new Set([...askFirst.map(({ fact }) => fact), ...needed].map((fact) => askedFor(fact, planned)));
   const { left, drop } = useLeftAnswers(planned, asked);

@@ -122,7 +122,7 @@ function CoSignature({ planned, open: { code } }: Props) {
 }
 
 /** The exceptional lift of a safeguard (L1): at the person's own written request, by two different senior officers. */
-export function Lift({ planned, open }: Props) {
+export function Waiver({ planned, open }: Props) {
   const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');
   const [isOpen, setOpen] = useState(false);

@@ -19,7 +19,7 @@ interface AlongProps {
 }
 
 /** Nobody is ticked beforehand: a relative may be the one who must not know when she travels. */
-export function Along({ relatives, ticked, onChange }: AlongProps) {
+export function Companions({ relatives, ticked, onChange }: AlongProps) {
   const { t } = useTranslation(['journey', 'terms']);
   if (relatives.length === 0) return null;
   return (
@@ -60,7 +60,7 @@ export function TakeAlong({ journey: { journeyId, version, returns = [] }, relat
   const chosen = chosenOf(relatives, ticked);
   return (
     <Stack gap="xs">
-      <Along relatives={relatives} ticked={ticked} onChange={tick} />
+      <Companions relatives={relatives} ticked={ticked} onChange={tick} />
       <Text size="sm">{t('take-along.means')}</Text>
       <Group>
         <Button

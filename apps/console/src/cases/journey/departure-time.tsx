@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** When somebody left, by the clocks of that place. */
-export function LeftAt({ hour, onChange, ...field }: Props) {
+export function DepartureTime({ hour, onChange, ...field }: Props) {
   const { t } = useTranslation('journey');
   return (
     <Group align="flex-end">

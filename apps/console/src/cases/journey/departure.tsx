@@ -16,8 +16,8 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { Relative } from './companions.js';
 import { JourneyForm } from './journey-form.js';
 import type { Destination } from './journey-form.js';
-import { isLastLook, LastLooks } from './pre-departure-checks.js';
-import { LeftEarlier } from './past-departure.js';
+import { isPreDepartureCheck, PreDepartureChecks } from './pre-departure-checks.js';
+import { PastDeparture } from './past-departure.js';
 import { Planned } from './planned-journey.js';
 
 const destinationOf = ({ facts }: PlannedReturn): Destination => ({
@@ -105,8 +105,8 @@ function BeforeLeaving({ planned, prospect }: { readonly planned: PlannedReturn;
         {prospect.obstacles.map(({ code, guard }) => (
           <List.Item key={guard + code}>
             <Suspense>
-              {isLastLook(code) ? (
-                <LastLooks planned={planned} kind={code} looks={prospect.lastLooks} journeys={prospect.journeys} />
+              {isPreDepartureCheck(code) ? (
+                <PreDepartureChecks planned={planned} kind={code} looks={prospect.lastLooks} journeys={prospect.journeys} />
               ) : (
                 reasonOf(code, guard)
               )}
@@ -151,7 +151,7 @@ function Leaving({ planned, prospect, readAt }: { readonly planned: PlannedRetur
         <Checkbox label={t('delayed')} checked={isDelayed} onChange={({ currentTarget }) => setDelayed(currentTarget.checked)} />
       )}
       {(!hasLeft || !isClear || isDelayed) && <BeforeLeaving planned={planned} prospect={prospect} />}
-      {hasLeft && !(isClear && isDelayed) && <LeftEarlier planned={planned} journey={journey} />}
+      {hasLeft && !(isClear && isDelayed) && <PastDeparture planned={planned} journey={journey} />}
     </>
   );
 }
@@ -162,7 +162,7 @@ function FailedLooks({ planned, prospect }: { readonly planned: PlannedReturn; r
   return [...new Set(failed.map(({ kind }) => kind))].map((kind) => (
     <div key={kind}>
       <Suspense>
-        <LastLooks planned={planned} kind={kind} looks={failed} journeys={prospect.journeys} />
+        <PreDepartureChecks planned={planned} kind={kind} looks={failed} journeys={prospect.journeys} />
       </Suspense>
     </div>
   ));

@@ -6,7 +6,7 @@ import type { Journey } from './legs.js';
  * A journey with names and numbers of those who wait: opened for a purpose, which is on record, and not kept longer than they are shown.
  * No news names a journey: it is read again when its case has a newer version of it, and `isOutdated` until that has come.
  */
-export function useWholeJourney(journey: Journey | undefined, isOpen = true) {
+export function useJourneyDetails(journey: Journey | undefined, isOpen = true) {
   const params = { path: { journeyId: journey?.journeyId ?? '' }, query: { purpose: 'arrival-and-follow-up' } } as const;
   const enabled = isOpen && journey !== undefined;
   const opened = api.useQuery('get', '/api/journeys/{journeyId}', { params }, { enabled, gcTime: 0 });

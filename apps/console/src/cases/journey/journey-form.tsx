@@ -11,7 +11,7 @@ import { useKept } from '../../shared/ui/form-state.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { OWN_ZONE, zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
-import { Along, chosenOf } from './companions.js';
+import { Companions, chosenOf } from './companions.js';
 import type { Relative } from './companions.js';
 import type { Journey } from './legs.js';
 
@@ -166,7 +166,7 @@ export function JourneyForm({ journey, returns, relatives = [], destination, isM
       }}
     >
       <Stack>
-        <Along relatives={relatives} ticked={along} onChange={(ticked) => keepTyped({ legs, over, along: ticked })} />
+        <Companions relatives={relatives} ticked={along} onChange={(ticked) => keepTyped({ legs, over, along: ticked })} />
         {legs.map((leg, index) => (
           <Fieldset key={index} legend={t('leg', { number: index + 1 })}>
             <SimpleGrid cols={{ base: 1, sm: 3 }}>

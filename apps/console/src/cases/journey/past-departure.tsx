@@ -7,11 +7,11 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { RefusedFor } from '../../shared/reasons/refused-for.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { whenClocksShow } from '../../shared/ui/local-time.js';
-import { LeftAt } from './departure-time.js';
+import { DepartureTime } from './departure-time.js';
 import type { Journey } from './legs.js';
 
 /** For a journey that has left. It promises nothing: the hour is judged when it is sent. */
-export function LeftEarlier({ planned: { caseRef, revision }, journey }: { readonly planned: PlannedReturn; readonly journey: Journey }) {
+export function PastDeparture({ planned: { caseRef, revision }, journey }: { readonly planned: PlannedReturn; readonly journey: Journey }) {
   const { t } = useTranslation('journey');
   // Not filled in from the ticket: that a flight has left does not say that she was on it.
   const [hour, setHour] = useState({ local: '', zone: journey.legs[0]?.departsZone ?? '' });
@@ -29,7 +29,7 @@ export function LeftEarlier({ planned: { caseRef, revision }, journey }: { reado
       <Fieldset legend={t('earlier')}>
         <Stack gap="xs">
           <Text>{t('earlier.means')}</Text>
-          <LeftAt label={t('earlier.when')} required hour={hour} onChange={setHour} />
+          <DepartureTime label={t('earlier.when')} required hour={hour} onChange={setHour} />
           {slugOf(depart.error) === 'not-cleared' ? (
             <Alert color="red" role="alert" title={t('earlier.refused')}>
               <RefusedFor error={depart.error} />

@@ -10,7 +10,7 @@ import type { Destination } from './journey-form.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
 import { Others, TakeOff } from './shared-journey.js';
-import { useWholeJourney } from './journey-details.js';
+import { useJourneyDetails } from './journey-details.js';
 
 function CallOff({
   journey: { journeyId, version, departsAt },
@@ -100,7 +100,7 @@ export function Planned({
     setDoing(undefined);
     setOpen(false);
   };
-  const { opened, isOutdated } = useWholeJourney(journey, isOpen);
+  const { opened, isOutdated } = useJourneyDetails(journey, isOpen);
   const whole = isOpen ? opened.data : undefined;
   const form = doing === 'change' && whole === undefined ? undefined : doing;
   return (

@@ -22,7 +22,7 @@ const GOOD = {
   'medicine-for-30-days': 'yes',
   'escort-to-arrival-point': 'yes',
 } as const satisfies Record<LastLook['kind'], 'yes' | 'no'>;
-export const isLastLook = (code: string): code is LastLook['kind'] => Object.hasOwn(GOOD, code);
+export const isPreDepartureCheck = (code: string): code is LastLook['kind'] => Object.hasOwn(GOOD, code);
 
 interface Props {
   readonly planned: PlannedReturn;
@@ -88,7 +88,7 @@ function useRebooked(name: string, shown: string | undefined) {
 }
 
 /** One of the last looks, at each who travels: what one of them says is said for nobody else. Before its time it is only named. */
-export function LastLooks({
+export function PreDepartureChecks({
   planned,
   kind,
   looks,

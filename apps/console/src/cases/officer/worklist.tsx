@@ -18,7 +18,7 @@ import type { Filter, View } from './worklist-filter.js';
 const Filters = lazy(() => import('./filters.js'));
 const Bulk = lazy(() => import('../bulk/bulk.js'));
 const FirstReturn = lazy(() => import('./first-return.js'));
-const Wanted = lazy(() => import('../samples/requested-documents.js'));
+const RequestedDocuments = lazy(() => import('../samples/requested-documents.js'));
 
 /** The returns of a view, portion by portion. */
 function Filtered({
@@ -103,7 +103,7 @@ function AwaitsMe({ show }: { readonly show: () => void }) {
 
 function AwaitsCopy() {
   const { data } = api.useQuery('get', '/api/document-calls');
-  return <Suspense>{data !== undefined && data.items.length > 0 && <Wanted />}</Suspense>;
+  return <Suspense>{data !== undefined && data.items.length > 0 && <RequestedDocuments />}</Suspense>;
 }
 
 /** How the list was left: whoever comes back from a case finds it as it was. In memory alone, since what was looked for may be a name. */

@@ -4,32 +4,32 @@ import { useParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
-import { Answer } from '../case/case-verdict.js';
+import { CaseVerdict } from '../case/case-verdict.js';
 import { Headline } from '../case/headline.js';
 import { hasEnded, OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Stop } from '../case/stop.js';
 import { Support } from '../case/support.js';
-import { Unfiled } from '../case/failed-uploads.js';
+import { FailedUploads } from '../case/failed-uploads.js';
 import { Timeline } from '../case/timeline.js';
 import { Documents } from '../samples/documents.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { BehindTheName } from './identity-access.js';
+import { IdentityAccess } from './identity-access.js';
 import { ClientFile } from './client-file.js';
 import { Consents } from './consents.js';
 import { Decided } from './decided.js';
-import { LastWord } from './pre-departure-consent.js';
+import { PreDepartureConsent } from './pre-departure-consent.js';
 import { Objection } from './objection.js';
 import { OwnObjections } from './own-objections.js';
-import { OwnWord } from './withdrawal-statement.js';
+import { WithdrawalStatement } from './withdrawal-statement.js';
 import { Reasoning } from './reasoning.js';
-import { TakeBack } from './retraction.js';
+import { RetractAction } from './retraction.js';
 
 const Findings = lazy(() => import('./findings.js'));
 const Journeys = lazy(() => import('./journeys.js'));
-const Papers = lazy(() => import('./evidence-records.js'));
+const EvidenceRecords = lazy(() => import('./evidence-records.js'));
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
 
 const MAY_OBJECT = new Set(['monitor', 'representative', 'guardian']);
@@ -70,14 +70,14 @@ export function Screen() {
         {(planned) => (
           <>
             <Headline planned={planned} />
-            <Unfiled caseRef={caseRef} />
-            <Answer planned={planned} />
+            <FailedUploads caseRef={caseRef} />
+            <CaseVerdict planned={planned} />
             <div className="acts">
               {roles.some((role) => MAY_OBJECT.has(role)) && isContestable(planned) && (
                 <Objection planned={planned} onDone={() => void found.refetch()} />
               )}
               {roles.some((role) => MAY_STOP.has(role)) && <Stop planned={planned} />}
-              {standsBy && <OwnWord planned={planned} />}
+              {standsBy && <WithdrawalStatement planned={planned} />}
             </div>
             <Suspense>
               {(readsFile || roles.includes('monitor')) && <Journeys key={caseRef} caseRef={caseRef} readsFile={readsFile} />}
@@ -88,13 +88,13 @@ export function Screen() {
             {roles.includes('monitor') && <Reasoning planned={planned} />}
             <Support planned={planned} />
             {roles.includes('monitor') && <Documents planned={planned} />}
-            <Suspense>{finds && <Papers planned={planned} readsFile={readsFile} isOver={hasEnded(planned.state)} />}</Suspense>
+            <Suspense>{finds && <EvidenceRecords planned={planned} readsFile={readsFile} isOver={hasEnded(planned.state)} />}</Suspense>
             {finds && !hasEnded(planned.state) && (
               <Suspense>
                 <Findings key={caseRef} planned={planned} />
               </Suspense>
             )}
-            <Suspense>{roles.includes('counsellor') && <LastWord planned={planned} />}</Suspense>
+            <Suspense>{roles.includes('counsellor') && <PreDepartureConsent planned={planned} />}</Suspense>
             {standsBy && planned.state !== 'closed' && (
               <Suspense>
                 <ServiceChoice planned={planned} />
@@ -103,13 +103,13 @@ export function Screen() {
             {standsBy && <Consents planned={planned} />}
             {standsBy && <ClientFile planned={planned} />}
             {roles.includes('monitor') && <ReviewsOnDemand caseRef={caseRef} />}
-            {roles.some((role) => SEES_NO_NAME.has(role)) && <BehindTheName planned={planned} />}
+            {roles.some((role) => SEES_NO_NAME.has(role)) && <IdentityAccess planned={planned} />}
             <Timeline
               caseRef={caseRef}
               // An objection is taken back above, where it stands.
               takeBack={({ id, kind }) =>
                 kind !== 'object' && (
-                  <TakeBack
+                  <RetractAction
                     caseRef={caseRef}
                     actId={id}
                     action={t('case:documents.take-back')}

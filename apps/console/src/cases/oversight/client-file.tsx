@@ -6,7 +6,7 @@ import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Export } from '../subject-export/export.js';
-import { WhichOne } from '../travellers/traveller-label.js';
+import { TravellerLabel } from '../travellers/traveller-label.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { KnownPerson } from './known-person.js';
@@ -36,7 +36,7 @@ function Identity({ planned, purpose, actsOn }: WhoProps & { readonly purpose: P
       {({ persons }) =>
         persons.map(({ personRef, identity, erased }) => {
           const known = (identity ?? {}) as Known;
-          const which = <WhichOne planned={planned} personRef={personRef} />;
+          const which = <TravellerLabel planned={planned} personRef={personRef} />;
           if (erased === true)
             return (
               <div key={String(personRef)}>

@@ -5,7 +5,7 @@ import { Link } from 'wouter';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { onlyOne, spokenBy } from '../../shared/ui/explained-in.js';
 
-const ToldForm = lazy(async () => ({ default: (await import('../papers/notification-form.js')).ToldForm }));
+const NotificationForm = lazy(async () => ({ default: (await import('../papers/notification-form.js')).NotificationForm }));
 
 /** A decision is read to the person by whoever stands by them: the letter, or for a counsellor, who reads no file, that it was explained. */
 export function Decided({ planned, readsFile }: { readonly planned: PlannedReturn; readonly readsFile: boolean }) {
@@ -16,7 +16,7 @@ export function Decided({ planned, readsFile }: { readonly planned: PlannedRetur
   if (!readsFile && isOpen)
     return (
       <Suspense>
-        <ToldForm
+        <NotificationForm
           key={caseRef}
           decision={state === 'refused' || approval === null ? planned.since : approval.grantedAt}
           caseRef={caseRef}

@@ -11,7 +11,7 @@ interface Props {
 }
 
 /** Whoever reads the file sees every record and the scans; others what they filed themselves, which the authority cannot take back. */
-export default function Papers({ planned, readsFile, isOver }: Props) {
+export default function EvidenceRecords({ planned, readsFile, isOver }: Props) {
   const { t } = useTranslation('case');
   const { whoOf } = useFacts();
   const { evidence, ownEvidence } = planned;

@@ -11,10 +11,10 @@ import { AnyDocument } from '../case/any-document.js';
 import { askedFor, NobodyKnows } from '../case/safeguard-questions.js';
 import { ASKED, FactField } from '../case/fact-field.js';
 import type { FactName, Facts } from '../case/fact-field.js';
-import { HappenedAgain } from '../case/recurring-risk.js';
+import { RecurringRisk } from '../case/recurring-risk.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { ChangedMeanwhile, useReadRevision } from '../case/read-revision.js';
-import { Disclosed, Said } from '../case/recorded-facts.js';
+import { Disclosed, RecordedFacts } from '../case/recorded-facts.js';
 import { companionsOf, everybodyOf, factsOfPrincipal, OWN_FACTS, useWho } from '../travellers/who-travels.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -124,14 +124,14 @@ function FactsOfTheirs({
       <Stack>
         {theirs.some((fact) => isWarning(fact) && !MAY_HAPPEN_AGAIN.includes(fact)) && <Text fw={600}>{t('findings.again')}</Text>}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
-          <Said
+          <RecordedFacts
             // What was asked in vain stays in sight: somebody may find it out.
             known={{ ...Object.fromEntries(inVain.map((fact) => [fact, 'unknown'])), ...facts }}
             theirs={theirs}
             besides={(fact) => (
               <>
                 {nobodyKnows(fact) || saysSoToo(fact)}
-                <HappenedAgain planned={planned} fact={fact} saidOf={said.saidOf} again={again} sayAgain={sayAgain} />
+                <RecurringRisk planned={planned} fact={fact} saidOf={said.saidOf} again={again} sayAgain={sayAgain} />
               </>
             )}
             error={revise.error}

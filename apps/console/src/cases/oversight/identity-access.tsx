@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { WhichOne } from '../travellers/traveller-label.js';
+import { TravellerLabel } from '../travellers/traveller-label.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
@@ -29,7 +29,7 @@ interface NamedProps extends Pick<Props, 'planned'> {
 function Named({ persons, planned }: NamedProps) {
   return persons.map(({ personRef, identity }) => (
     <div key={personRef}>
-      {planned !== undefined && <WhichOne planned={planned} personRef={personRef} />}
+      {planned !== undefined && <TravellerLabel planned={planned} personRef={personRef} />}
       <KnownPerson known={identity} />
     </div>
   ));
@@ -96,7 +96,7 @@ export function Emergency(props: Props) {
 }
 
 /** A case without a name has one: with the person's word for monitors (CN-06), and in an emergency. */
-export function BehindTheName({ planned }: { readonly planned: PlannedReturn }) {
+export function IdentityAccess({ planned }: { readonly planned: PlannedReturn }) {
   const of = { caseRef: planned.caseRef, planned };
   const { t } = useTranslation('oversight');
   const mayAsk = useMe().roles.includes('monitor') && isAgreed(planned, 'CN-06');

@@ -2,7 +2,7 @@ import { Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { TakeBack } from './retraction.js';
+import { RetractAction } from './retraction.js';
 
 /** Objections of the reader's side that stand: nobody else takes them back. */
 export function OwnObjections({ planned: { caseRef, objections } }: { readonly planned: PlannedReturn }) {
@@ -23,7 +23,7 @@ export function OwnObjections({ planned: { caseRef, objections } }: { readonly p
                 {format.time(lodgedAt)} · {t(`objection.${outcome ?? 'open'}`)}
               </Text>
               <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds ?? <strong>{t('stop.unreadable')}</strong>}</Text>
-              <TakeBack
+              <RetractAction
                 caseRef={caseRef}
                 actId={actId}
                 action={t('oversight:object.take-back')}

@@ -1,12 +1,12 @@
 import { Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { LastLooks } from '../journey/pre-departure-checks.js';
+import { PreDepartureChecks } from '../journey/pre-departure-checks.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
 /** In the last days before the journey a counsellor asks whether each person still wants to go, however often: a no suspends the approval at once. */
-export function LastWord({ planned }: { readonly planned: PlannedReturn }) {
+export function PreDepartureConsent({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef: planned.caseRef } } });
   if (!prospect.isError && prospect.data?.lastLooks.some(({ kind }) => kind === 'consent') !== true) return null;
@@ -15,7 +15,7 @@ export function LastWord({ planned }: { readonly planned: PlannedReturn }) {
       <Title order={2} id="last-word" mb="xs">
         {t('before-leaving')}
       </Title>
-      <Loaded query={prospect}>{({ lastLooks }) => <LastLooks planned={planned} kind="consent" looks={lastLooks} />}</Loaded>
+      <Loaded query={prospect}>{({ lastLooks }) => <PreDepartureChecks planned={planned} kind="consent" looks={lastLooks} />}</Loaded>
     </section>
   );
 }

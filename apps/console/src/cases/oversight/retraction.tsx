@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** An act of the reader's own that was recorded in error: the authority cannot take it back. */
-export function TakeBack({ caseRef, actId, action, explained, ...form }: Props) {
+export function RetractAction({ caseRef, actId, action, explained, ...form }: Props) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
   const [reason, setReason] = useState<(typeof WRONG)[number]>('wrong-details');

@@ -18,7 +18,7 @@ const WHILE: readonly Planned['state'][] = [
 ];
 
 /** The person no longer wants to return: said by whoever stands by them, and the plan is over. */
-export function OwnWord({ planned: { caseRef, revision, state } }: { readonly planned: Planned }) {
+export function WithdrawalStatement({ planned: { caseRef, revision, state } }: { readonly planned: Planned }) {
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');

@@ -6,7 +6,7 @@ import { api } from '../../shared/api/client.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
-import { useWholeJourney } from '../journey/journey-details.js';
+import { useJourneyDetails } from '../journey/journey-details.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { spokenBy } from '../../shared/ui/explained-in.js';
 import { comma } from '../../shared/ui/format.js';
@@ -18,7 +18,7 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Letter } from './letter.js';
 import type { LetterContent } from './letter.js';
 import { nameOf } from './name-of.js';
-import { ToldForm } from './notification-form.js';
+import { NotificationForm } from './notification-form.js';
 import { useWords } from './words.js';
 
 const isWritten = (code: string): code is Language => Object.hasOwn(LANGUAGES, code);
@@ -95,7 +95,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
       </SimpleGrid>
       {/* The letter about the journey gives no reasons: who is handed it was not told of the decision. */}
       {mayTell && about === 'decision' && (
-        <ToldForm
+        <NotificationForm
           key={caseRef}
           decision={letter.decidedAt}
           decidedAt={letter.decidedAt}
@@ -127,7 +127,7 @@ export function Screen() {
   const against = departure.data?.obstacles.find(({ code }) => AGAINST_THE_JOURNEY.includes(code));
   const booked = against === undefined ? departure.data?.journeys.at(-1) : undefined;
   // It names whoever the letter says will wait: read for that purpose, and on record.
-  const { opened: whole, isOutdated } = useWholeJourney(booked);
+  const { opened: whole, isOutdated } = useJourneyDetails(booked);
   const identity = api.useQuery('get', '/api/returns/{caseRef}/identity', forTheReview, { gcTime: 0 });
   const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journey'>) => (
     <SideBySide content={{ ...content, name: nameOf(identity.data) }} />

@@ -148,7 +148,7 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
 const lastOpen = new Map<string, string>();
 
 /** That the person was told: from then on the time to object runs. Not of a decision that came while another was explained. */
-export function ToldForm(props: Props) {
+export function NotificationForm(props: Props) {
   const { t } = useTranslation('papers');
   const { caseRef, decision, isOnHold } = props;
   const current = isOnHold ? 'on hold' : decision;

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Calls } from './calls.js';
 
 /** Above the worklist: most calls are about cases that nobody opens any more. */
-export default function Wanted() {
+export default function RequestedDocuments() {
   const { t } = useTranslation('samples');
   const [isOpen, setOpen] = useState(false);
   return (

@@ -5,7 +5,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { Calls } from './calls.js';
 import { MonthCard } from './month.js';
-import { Signs } from './warning-signs.js';
+import { WarningSigns } from './warning-signs.js';
 
 /** A monitor's look behind the records: a sample that nobody chose, signs that something was only ticked off, and what was asked for. */
 export function Screen() {
@@ -33,7 +33,7 @@ export function Screen() {
           }
         </Loaded>
       </section>
-      <Signs />
+      <WarningSigns />
     </Page>
   );
 }

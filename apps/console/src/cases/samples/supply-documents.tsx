@@ -111,7 +111,7 @@ function SentCopy({ call: { caseRef, callId }, suppliedAt }: { readonly call: Ca
 }
 
 /** Documents that a monitor wants to see: the authority sends copies in which nobody can be recognised, and withdraws a wrong one. */
-export function Supply({ planned }: { readonly planned: Planned }) {
+export function SupplyDocuments({ planned }: { readonly planned: Planned }) {
   const { caseRef } = planned;
   const { t } = useTranslation('samples');
   const calls = api.useQuery('get', '/api/returns/{caseRef}/document-calls', { params: { path: { caseRef } } });

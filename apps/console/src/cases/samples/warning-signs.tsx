@@ -8,7 +8,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 const MOST_CASES = 5;
 
 /** Records that look as if somebody had only ticked a box: a reason to look, and no proof. */
-export function Signs() {
+export function WarningSigns() {
   const { t } = useTranslation('samples');
   const format = useFormat();
   const signs = api.useQuery('get', '/api/document-samples/signs', { params: { query: {} } });

@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** One more who travels along; of whom nobody knows a name it is enough that they do. */
-export function Joining({ planned, onDone }: Props) {
+export function AddTraveller({ planned, onDone }: Props) {
   const { t } = useTranslation('travellers');
   const { nameOf, answerOf } = useFacts();
   const [typed, keep, forget] = useKept(`joining ${planned.caseRef}`, EMPTY);

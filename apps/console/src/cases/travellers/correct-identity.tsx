@@ -6,7 +6,7 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import type { Known } from '../oversight/known-person.js';
 import { useKeptOver } from '../../shared/ui/merged-form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { EntryForm } from './entry-form.js';
 import { everybodyOf, useTravellers } from './who-travels.js';
 
@@ -105,7 +105,7 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
       {isAnother && (
         <>
           <ProblemNotice error={error} isWrite />
-          <SureButton
+          <ConfirmButton
             label={t('replace')}
             about={`${typed.given} ${typed.family}`}
             consequence={t('replace-sure')}
@@ -119,7 +119,7 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
 }
 
 /** Who somebody is: by the date of birth it is known whether that is a child, and by the contact whether a partner can reach them. */
-export default function Correct(props: Props) {
+export default function CorrectIdentity(props: Props) {
   const { t } = useTranslation('travellers');
   const [isOpen, setOpen] = useState(false);
   // Of somebody who was taken off the return nothing would be sent, and the form would close as if it had been.

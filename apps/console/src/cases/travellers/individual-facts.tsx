@@ -26,7 +26,7 @@ interface Props {
 }
 
 /** What is asked of everybody for themselves: the return is judged by whoever of them is worst off. */
-export function Own({ planned, companion, who, onDone }: Props) {
+export function IndividualFacts({ planned, companion, who, onDone }: Props) {
   const { t } = useTranslation('travellers');
   const { nameOf, answerOf } = useFacts();
   const { personRef, role, ageBand } = companion;

@@ -17,7 +17,7 @@ interface Props {
 export const personsOf = (value: string): readonly string[] => (value === '' || value === EVERYBODY ? [] : [value]);
 
 /** A certificate of the mother says nothing of her children: where several travel, whoever records it says whom it is about. */
-export function Whom({ planned, value, onChange, isOne = false }: Props) {
+export function PersonPicker({ planned, value, onChange, isOne = false }: Props) {
   const { t } = useTranslation('travellers');
   const whoIs = useWho(everybodyOf(planned));
   const companions = companionsOf(planned);

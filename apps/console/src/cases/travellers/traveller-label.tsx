@@ -8,7 +8,7 @@ interface Props {
 }
 
 /** Above a name, where several travel: by the same words they are called everywhere else in the case. */
-export function WhichOne({ planned, personRef }: Props) {
+export function TravellerLabel({ planned, personRef }: Props) {
   const everybody = everybodyOf(planned);
   const whoIs = useWho(everybody);
   const person = everybody.find((each) => each.personRef === personRef);

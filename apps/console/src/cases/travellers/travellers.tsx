@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { SureButton } from '../../shared/ui/confirm-button.js';
-import { Joining } from './add-traveller.js';
-import { Own } from './individual-facts.js';
+import { ConfirmButton } from '../../shared/ui/confirm-button.js';
+import { AddTraveller } from './add-traveller.js';
+import { IndividualFacts } from './individual-facts.js';
 import { companionsOf, everybodyOf, useTravellers, useWho } from './who-travels.js';
 import type { Companion } from './who-travels.js';
 
@@ -20,14 +20,14 @@ function Traveller({ planned, companion }: { readonly planned: PlannedReturn; re
       <Stack gap="xs">
         <Text>{who}</Text>
         {isChanging ? (
-          <Own planned={planned} companion={companion} who={who} onDone={() => setChanging(false)} />
+          <IndividualFacts planned={planned} companion={companion} who={who} onDone={() => setChanging(false)} />
         ) : (
           <Button size="xs" variant="default" w="fit-content" aria-label={`${t('own')}: ${who}`} onClick={() => setChanging(true)}>
             {t('own')}
           </Button>
         )}
         {role === 'accompanying' && (
-          <SureButton
+          <ConfirmButton
             label={t('stays')}
             about={who}
             consequence={t('stays-sure')}
@@ -62,7 +62,7 @@ export default function Travellers({ planned }: { readonly planned: PlannedRetur
             ))}
           </List>
         )}
-        {isAdding && <Joining planned={planned} onDone={() => setAdding(false)} />}
+        {isAdding && <AddTraveller planned={planned} onDone={() => setAdding(false)} />}
         {!isAdding && (
           <Button variant="default" w="fit-content" onClick={() => setAdding(true)}>
             {t('add')}

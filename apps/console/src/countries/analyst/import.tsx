@@ -12,7 +12,7 @@ import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { Differences, EventDifferences } from './differences.js';
-import { LeftOut } from './skipped-content.js';
+import { SkippedContent } from './skipped-content.js';
 
 type Import = components['schemas']['ImportView'];
 
@@ -112,7 +112,7 @@ export function Screen() {
             <Text size="sm" c="dimmed">
               {t('import.licence', { licence: file.licence })}
             </Text>
-            <LeftOut found={file} />
+            <SkippedContent found={file} />
             {file.status === 'previewed' && (
               <>
                 <Touched found={file} />

@@ -4,7 +4,7 @@ import type { components } from '../../shared/api/schema.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 
 /** What a file says and no profile will. It stays after the file is applied: its events are still to be entered by hand. */
-export function LeftOut({ found: { leftOut, unplaced } }: { readonly found: components['schemas']['ImportView'] }) {
+export function SkippedContent({ found: { leftOut, unplaced } }: { readonly found: components['schemas']['ImportView'] }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
   const rows = Object.entries(leftOut).map(

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { PartnerForm } from '../offer/partner-form.js';
 import type { Partner } from '../offer/partner-form.js';
-import { Several } from '../offer/checkbox-list.js';
+import { CheckboxList } from '../offer/checkbox-list.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
@@ -40,7 +40,7 @@ export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
       <DeclaredOn partner={partner} />
       <PartnerForm partner={partner} label={t('conflicts')} name="conflicts">
         {({ conflicts = [] }, say) => (
-          <Several
+          <CheckboxList
             legend={t('conflicts-on-record')}
             explained={t('conflicts-exclude')}
             all={CONFLICTS}

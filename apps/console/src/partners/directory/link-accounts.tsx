@@ -18,7 +18,7 @@ function NeverSeen({ accounts }: { readonly accounts: readonly string[] }) {
 }
 
 /** Whoever has two accounts signs once: an operator who knows it says so. */
-export default function OnePerson() {
+export default function LinkAccounts() {
   const { t } = useTranslation('directory');
   const format = useFormat();
   const [typed, keep, forget] = useKept('one person', EMPTY);

@@ -10,7 +10,7 @@ interface Props<Code extends string> {
 }
 
 /** Any number of a few things, all of them in sight. */
-export function Several<Code extends string>({ legend, explained, all, nameOf, chosen, choose }: Props<Code>) {
+export function CheckboxList<Code extends string>({ legend, explained, all, nameOf, chosen, choose }: Props<Code>) {
   return (
     <Fieldset legend={legend}>
       <Stack gap="xs">

@@ -6,7 +6,7 @@ import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { Several } from './checkbox-list.js';
+import { CheckboxList } from './checkbox-list.js';
 import { comma } from '../../shared/ui/format.js';
 
 type Service = components['schemas']['ServiceViewDto'];
@@ -67,7 +67,7 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
       }}
     >
       <Stack maw={480} my="xs">
-        <Several
+        <CheckboxList
           legend={t('genders')}
           explained={t('genders-explained')}
           all={GENDERS}
@@ -75,7 +75,7 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
           chosen={GENDERS.filter((gender) => genders.includes(gender))}
           choose={(chosen) => keep({ ...typed, genders: chosen })}
         />
-        <Several
+        <CheckboxList
           legend={t('excludes')}
           explained={t('excludes-explained')}
           all={GROUPS}

@@ -6,7 +6,7 @@ import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
 
 /** Whom the partner can speak with: the operator says so, as part of knowing the partner. */
-export function Spoken({ partner }: { readonly partner: Partner }) {
+export function SpokenLanguages({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
     <PartnerForm partner={partner} label={t('languages')} name="languages">

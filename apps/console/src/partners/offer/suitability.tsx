@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
-import { Several } from './checkbox-list.js';
+import { CheckboxList } from './checkbox-list.js';
 
 /** Children are sent to a partner that has all three, people of an exposed group to one that knows both. */
 const FOR_CHILDREN = ['childLicensed', 'childPolicy', 'childStaffVetted'] as const;
@@ -11,7 +11,7 @@ const COMPETENCES = ['lgbti', 'minority'] as const;
 const SPECIALISATIONS = ['trafficking', 'children', 'health', 'disability', 'protection'] as const;
 
 /** Whom the partner can take care of, as its vetting found: what nobody ticked counts as missing. */
-export function Suited({ partner }: { readonly partner: Partner }) {
+export function Suitability({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
     <section aria-labelledby="suited">
@@ -34,7 +34,7 @@ export function Suited({ partner }: { readonly partner: Partner }) {
                 ))}
               </Stack>
             </Fieldset>
-            <Several
+            <CheckboxList
               legend={t('competences')}
               explained={t('competences-explained')}
               all={COMPETENCES}
@@ -42,7 +42,7 @@ export function Suited({ partner }: { readonly partner: Partner }) {
               chosen={said.competences ?? []}
               choose={(competences) => say({ competences })}
             />
-            <Several
+            <CheckboxList
               legend={t('specialisations')}
               explained={t('specialisations-explained')}
               all={SPECIALISATIONS}

@@ -18,7 +18,7 @@ interface Props {
  * Stands beside a name that a partner is shown. No event reaches one that is barred, and each reading of the name is on record: so this
  * asks what is no reading, and has the case fetched anew only when the answer differs. Without an answer the name stays.
  */
-export function StillOpen({ caseRef, extent, inEmergency = [] }: Props): null {
+export function AccessCheck({ caseRef, extent, inEmergency = [] }: Props): null {
   const queries = useQueryClient();
   const ask = useEffectEvent(async (): Promise<void> => {
     const ofCase = { params: { path: { caseRef } } };

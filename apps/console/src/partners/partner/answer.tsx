@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Choice, REASONS } from './choice.js';
-import { MoreOfYes } from './confirmation-details.js';
+import { ConfirmationDetails } from './confirmation-details.js';
 import type { Details } from './confirmation-details.js';
 import { useOnBehalf } from './on-behalf.js';
 import { OtherDates } from './other-dates.js';
@@ -36,7 +36,7 @@ export function Answer({ request, givingUp, onDone }: Props) {
       {plannedWeeks !== null && (
         <>
           <Text size="sm">{t('request.yesMeans')}</Text>
-          <MoreOfYes request={request} details={details} say={setSaid} />
+          <ConfirmationDetails request={request} details={details} say={setSaid} />
           <Button
             size="md"
             w="fit-content"

@@ -14,7 +14,11 @@ interface Props {
 }
 
 /** The journey was moved, or a yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
-export default function NewHour({ request, hour: { arrivesAt, timeZone, state, refusalId = null, othersConditions = [] }, onDone }: Props) {
+export default function ArrivalTime({
+  request,
+  hour: { arrivesAt, timeZone, state, refusalId = null, othersConditions = [] },
+  onDone,
+}: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const when = useFormat().zoned(arrivesAt, timeZone);
   const { onBehalf } = useOnBehalf(request.partnerId);

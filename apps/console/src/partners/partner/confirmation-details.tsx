@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** Folded away: most promises are for everything, and made with one tap. */
-export function MoreOfYes({ request: { services }, details, say }: Props) {
+export function ConfirmationDetails({ request: { services }, details, say }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const [isOpen, setOpen] = useState(false);
   const name = (field: 'caseworker' | 'alternate') => ({

@@ -109,7 +109,7 @@ function Stands({ request, givingUp, readAgain }: Props) {
 }
 
 /** What was promised, by whom it is kept, and on what it depends. */
-export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: boolean }) {
+export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly mayAnswer: boolean }) {
   const { t } = useTranslation(['partner', 'terms']);
   const { confirmation } = props.request;
   if (confirmation === undefined) return null;

@@ -11,7 +11,7 @@ import type { Known } from '../../cases/oversight/known-person.js';
 import { useWho } from '../../cases/travellers/who-travels.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { StillOpen } from './access-check.js';
+import { AccessCheck } from './access-check.js';
 
 type Met = Known & Parameters<ReturnType<typeof useWho>>[0];
 
@@ -36,7 +36,7 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
     <Loaded query={found}>
       {({ persons, journeys, diversion, history, extent }) => (
         <Stack>
-          <StillOpen caseRef={caseRef} extent={extent} />
+          <AccessCheck caseRef={caseRef} extent={extent} />
           {diversion !== null && (
             <Alert color="orange" title={t('meeting.diverted')}>
               <bdi>{diversion.place}</bdi> · {format.zoned(diversion.scheduledArrivalAt, journeys[0]?.legs.at(-1)?.arrivesZone)}
@@ -82,7 +82,7 @@ export default function Meeting({ caseRef }: { readonly caseRef: string }) {
             {t('meeting.open')}
           </Button>
         )}
-        <Emergency caseRef={caseRef} besideNames={(named) => <StillOpen caseRef={caseRef} inEmergency={named} />} />
+        <Emergency caseRef={caseRef} besideNames={(named) => <AccessCheck caseRef={caseRef} inEmergency={named} />} />
       </Stack>
     </section>
   );

@@ -9,17 +9,17 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Answer } from './answer.js';
 import { Arrival } from './arrival.js';
-import { Asked } from './request-summary.js';
+import { RequestSummary } from './request-summary.js';
 import { Concern } from './concern.js';
 import { OnBehalf } from './on-behalf.js';
 import { Page } from '../../shared/ui/page.js';
-import { Promised } from './confirmation.js';
+import { ConfirmedSupport } from './confirmation.js';
 import type { SupportRequest } from './support-request.js';
 
 /** Comes when somebody is promised: most requests never get that far. */
 const Meeting = lazy(() => import('./meeting.js'));
-const NewHour = lazy(() => import('./arrival-time.js'));
-const Halt = lazy(async () => ({ default: (await import('../../cases/case/hold.js')).Halt }));
+const ArrivalTime = lazy(() => import('./arrival-time.js'));
+const Hold = lazy(async () => ({ default: (await import('../../cases/case/hold.js')).Hold }));
 
 /** Nobody has left yet, and the days on which somebody would are not over: afterwards a concern calls everybody who can help. */
 const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
@@ -105,20 +105,20 @@ export function Screen() {
               {request.caseRef !== undefined && (
                 <Suspense>
                   {request.arrivalHour?.state !== undefined && mayAnswer && (
-                    <NewHour request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
+                    <ArrivalTime request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
                   )}
                   {isPartner && <Meeting caseRef={request.caseRef} />}
                 </Suspense>
               )}
               {request.caseRef !== undefined && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
-              <Promised
+              <ConfirmedSupport
                 request={request}
                 mayAnswer={mayAnswer}
                 givingUp={givingUp}
                 readAgain={async () => (await found.refetch()).data ?? request}
               />
               <Paper withBorder p="md">
-                <Asked request={request} />
+                <RequestSummary request={request} />
               </Paper>
               {request.state !== 'confirmed' && mayAnswer && (
                 <Answer request={request} givingUp={givingUp} onDone={() => void found.refetch()} />
@@ -127,7 +127,7 @@ export function Screen() {
               <Thread notes={request.notes} />
               {request.caseRef !== undefined && isPartner && isBeforeDeparture(request) && (
                 <Suspense>
-                  <Halt caseRef={request.caseRef} />
+                  <Hold caseRef={request.caseRef} />
                 </Suspense>
               )}
             </OnBehalf>

@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { Query, QueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { forgetAsked } from './prefetched-requests.js';
-import { fetchAnew } from './refetch.js';
+import { refetchQueries } from './refetch.js';
 import { problemOf } from './problem.js';
 
 /** For a stream to open, to come back, or to be late with its heartbeat. */
@@ -47,9 +47,9 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
   forgetAsked();
   const about = queries.getQueryCache().findAll({ predicate: (query) => isAbout(event, query) });
   const cases = about.filter(isCase);
-  for (const query of cases) void fetchAnew(queries, query);
+  for (const query of cases) void refetchQueries(queries, query);
   await Promise.allSettled(cases.flatMap(({ promise }) => promise ?? []));
-  for (const query of about) if (!isCase(query)) void fetchAnew(queries, query);
+  for (const query of about) if (!isCase(query)) void refetchQueries(queries, query);
 }
 
 /** A draft comes with its names, and nobody stops one. */
@@ -71,14 +71,14 @@ export async function catchUp(queries: QueryClient, wasInterrupted = false): Pro
   const isDue = (query: Query): boolean => wasInterrupted || !isLook(query);
   const cases = cache.findAll({ predicate: isCase }).map((query) => ({ query, before: query.state.data }));
   const spared = cache.findAll({ predicate: (query) => !isDue(query) });
-  for (const query of cache.findAll({ fetchStatus: 'fetching', predicate: isDue })) void fetchAnew(queries, query);
+  for (const query of cache.findAll({ fetchStatus: 'fetching', predicate: isDue })) void refetchQueries(queries, query);
   // Without waiting for what is on its way, which may be lost with the stream.
   await queries.invalidateQueries({ predicate: (query) => isDue(query) && query.state.dataUpdatedAt > 0 });
   for (const { query, before } of cases) {
     // The library keeps the object that it has for an answer that says the same.
     if (before === undefined || before === query.state.data) continue;
     const caseRef = String(namedBy(query.queryKey)['caseRef']);
-    for (const look of spared) if (isAbout({ caseRef }, look)) void fetchAnew(queries, look);
+    for (const look of spared) if (isAbout({ caseRef }, look)) void refetchQueries(queries, look);
   }
 }
 

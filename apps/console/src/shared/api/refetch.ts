@@ -11,7 +11,7 @@ const isOutdated = new WeakMap<Query, boolean>();
  * Sees to it that `query` is fetched once more, beginning after this call, and never twice at a time. An import or an event in a country
  * changes hundreds of returns a second: a request for each would fill the browser, and a stop would have to wait behind them.
  */
-export async function fetchAnew(queries: QueryClient, query: Query): Promise<void> {
+export async function refetchQueries(queries: QueryClient, query: Query): Promise<void> {
   const isSeenTo = isOutdated.has(query);
   isOutdated.set(query, true);
   if (isSeenTo) return;

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { Page } from '../ui/page.js';
 
-export function Nowhere() {
+export function NotFound() {
   const { t } = useTranslation();
   return (
     <Page title={t('nowhere.title')}>

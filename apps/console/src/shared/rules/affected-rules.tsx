@@ -33,7 +33,7 @@ interface Props {
 }
 
 /** What hangs on an answer, in the words and with the sources of the rulebook. */
-export default function Decides({ fact, codes }: Props) {
+export default function AffectedRules({ fact, codes }: Props) {
   const { t } = useTranslation('facts');
   const titleOf = useTitles();
   const { wordingOf, factorOf } = useRules();

@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** For what one slip of the finger must not do: it says what will happen, and waits for a yes. */
-export function SureButton({ label, about, consequence, isSending, act }: Props) {
+export function ConfirmButton({ label, about, consequence, isSending, act }: Props) {
   const { t } = useTranslation();
   const [isAsked, ask] = useState<boolean>();
   const id = useId();

@@ -2,7 +2,7 @@ import { Code, List, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../../../shared/api/client.js';
-import { Nowhere } from '../../../shared/app/not-found.js';
+import { NotFound } from '../../../shared/app/not-found.js';
 import { useMessageNames } from '../../../shared/messages/message-names.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
@@ -86,5 +86,5 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
 /** One message that could not be handled: why, what it is like, and what becomes of it. */
 export function Screen() {
   const { service, deadLetterId = '' } = useParams();
-  return isService(service) ? <Letter service={service} deadLetterId={deadLetterId} /> : <Nowhere />;
+  return isService(service) ? <Letter service={service} deadLetterId={deadLetterId} /> : <NotFound />;
 }

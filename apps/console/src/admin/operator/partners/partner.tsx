@@ -5,8 +5,8 @@ import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { ConflictsOnRecord } from '../../../partners/directory/conflicts.js';
 import { Offer } from '../../../partners/offer/offer.js';
-import { Spoken } from '../../../partners/offer/spoken-languages.js';
-import { Suited } from '../../../partners/offer/suitability.js';
+import { SpokenLanguages } from '../../../partners/offer/spoken-languages.js';
+import { Suitability } from '../../../partners/offer/suitability.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useKept } from '../../../shared/ui/form-state.js';
 import { Loaded } from '../../../shared/ui/loading.js';
@@ -125,10 +125,10 @@ export function Screen() {
             {partner.proposed && <Proposed partner={partner} wish={partner.proposed} />}
             <Vetting key={partner.version} partner={partner} />
             <ConflictsOnRecord partner={partner} />
-            <Suited partner={partner} />
+            <Suitability partner={partner} />
             <Places partner={partner} />
             <Offer partner={partner} />
-            <Spoken partner={partner} />
+            <SpokenLanguages partner={partner} />
           </Stack>
         )}
       </Loaded>

@@ -11,7 +11,7 @@ import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
 import { useRules } from '../../../shared/rules/rules.js';
 import { useTitles } from '../../../shared/ui/titles.js';
-import { MAY_SUPPOSE } from './what-if-roles.js';
+import { WHAT_IF_ROLES } from './what-if-roles.js';
 
 type Line = components['schemas']['RuleListView']['items'][number];
 
@@ -75,7 +75,7 @@ export function Screen() {
     <Page
       title={t('menu.rulebook')}
       actions={
-        roles.some((role) => MAY_SUPPOSE.has(role)) && (
+        roles.some((role) => WHAT_IF_ROLES.has(role)) && (
           <Button component={Link} href="/rulebook/try" variant="default">
             {t('try')}
           </Button>

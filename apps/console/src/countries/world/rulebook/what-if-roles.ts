@@ -1,4 +1,4 @@
 import type { Role } from '../../../shared/app/area.js';
 
 /** Who may ask the rulebook about a case that nobody registered. */
-export const MAY_SUPPOSE: ReadonlySet<Role> = new Set<Role>(['analyst', 'officer', 'senior-officer', 'monitor']);
+export const WHAT_IF_ROLES: ReadonlySet<Role> = new Set<Role>(['analyst', 'officer', 'senior-officer', 'monitor']);
