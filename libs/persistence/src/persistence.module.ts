@@ -47,6 +47,7 @@ export class PersistenceModule {
           ...(name === undefined ? {} : { name }),
           entities: [...options.entities] as never,
           synchronize: false,
+          installExtensions: false,
           migrationsRun: false,
           logging: false,
           retryAttempts: 20,
