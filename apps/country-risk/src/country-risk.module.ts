@@ -7,6 +7,7 @@ import { PersistenceModule } from '@safeguard/persistence';
 import { CountryModule } from './country/country.module.js';
 import { CountryEventModule } from './country-event/country-event.module.js';
 import { CountryRiskConfig } from './country-risk.config.js';
+import { ENTITIES } from './entities.js';
 import { ErasureModule } from './erasure/erasure.module.js';
 import { ImpactModule } from './impact/impact.module.js';
 import { IndicatorModule } from './indicator/indicator.module.js';
@@ -32,7 +33,7 @@ export class CountryRiskModule {
       module: CountryRiskModule,
       imports: [
         ConfigModule.of(config),
-        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
+        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
         MessagingModule.forRoot({ service: 'country-risk', url: config.AMQP_URL, erasedAmong }),
         AuditLogModule.forRoot({ service: 'country-risk', config }),
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),

@@ -1,6 +1,6 @@
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { isEndAsked, NO_END_ASKED, whileEndAsked } from '../country/end-request.js';
+import { isEndAsked, whileEndAsked } from '../country/end-request.js';
 
 export interface NewNote {
   readonly noteId: string;
@@ -25,15 +25,6 @@ export type SignedNote = StoredNote & { readonly recorder: Signer; readonly endA
 const COLUMNS = `region_note_id AS "noteId", country, region, outcome, dated::text AS dated, summary, source, recorded_at AS "recordedAt",
   waits, ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason"`;
 export const NOT_RETRACTED = 'region_note_id NOT IN (SELECT r.region_note_id FROM region_note_retraction r)';
-
-export async function insertNote(tx: Tx, note: NewNote, by: Signer, at: Date): Promise<void> {
-  const { noteId, country, region, outcome, dated, summary, source } = note;
-  await tx.query(
-    `INSERT INTO region_note (region_note_id, country, region, outcome, dated, summary, source, recorded_at, recorded_by, recorded_person)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-    [noteId, country, region, outcome, dated, summary, source, at, by.userId, by.person ?? null],
-  );
-}
 
 /** Whether a favourable note on just that place bears a later date. Also one that waits: confirmed, it would answer what its writer never read. */
 export async function isAnswered(tx: Tx, { country, region, dated }: NewNote): Promise<boolean> {
@@ -65,27 +56,11 @@ export async function noteById(tx: Tx, country: string, noteId: string, at: Date
   return rows[0];
 }
 
-export async function confirmNote(tx: Tx, noteId: string, by: string, at: Date): Promise<void> {
-  await tx.query('UPDATE region_note SET confirmed_at = $2, confirmed_by = $3 WHERE region_note_id = $1', [noteId, at, by]);
-}
-
 /** Of two who ask at once the earlier stays the first. */
 export async function askForRetraction(tx: Tx, noteId: string, reason: string, by: Signer, at: Date): Promise<void> {
   await tx.query(
     `UPDATE region_note SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4, end_asked_at = $5
      WHERE region_note_id = $1 AND NOT ${isEndAsked('$5')}`,
     [noteId, by.userId, by.person ?? null, reason, at],
-  );
-}
-
-export async function dropEndRequest(tx: Tx, noteId: string): Promise<void> {
-  await tx.query(`UPDATE region_note SET ${NO_END_ASKED} WHERE region_note_id = $1`, [noteId]);
-}
-
-export async function retractNote(tx: Tx, noteId: string, reason: string, by: string, at: Date): Promise<void> {
-  await tx.query(
-    `INSERT INTO region_note_retraction (region_note_id, reason, retracted_by, retracted_at)
-     VALUES ($1, $2, $3, $4)`,
-    [noteId, reason, by, at],
   );
 }

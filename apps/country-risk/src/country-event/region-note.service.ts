@@ -10,17 +10,12 @@ import { requireSameAsker, SecondAnalystService } from '../country/second-analys
 import { warningsEntered } from './country-event.queries.js';
 import { checkRegion, requireWarningsSeen } from './country-event.service.js';
 import type { RegionNoteDto, RegionNoteListView, RegionNoteView } from './region-note.dto.js';
-import {
-  askForRetraction,
-  confirmNote,
-  dropEndRequest,
-  insertNote,
-  isAnswered,
-  noteById,
-  notesOf,
-  retractNote,
-} from './region-note.queries.js';
+import { RegionNote } from './region-note.entity.js';
+import { RegionNoteRetraction } from './region-note-retraction.entity.js';
+import { askForRetraction, isAnswered, noteById, notesOf } from './region-note.queries.js';
 import type { SignedNote } from './region-note.queries.js';
+
+const NO_END_REQUEST = { endAskedBy: null, endAskedPerson: null, endAskedReason: null, endAskedAt: null };
 
 const wrongDate = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/dated', rule, detail }]);
 
@@ -56,7 +51,9 @@ export class RegionNoteService {
         if (outcome === 'adverse' && (await isAnswered(tx, note)))
           throw wrongDate('warning-answered', 'lies before a favourable note on this place: where the warning still holds, date it today');
         if (outcome === 'favourable') await requireWarningsSeen(tx, country, stated.warningsSeen);
-        await insertNote(tx, note, caller, at);
+        await tx
+          .getRepository(RegionNote)
+          .insert({ ...note, recordedAt: at, recordedBy: caller.userId, recordedPerson: caller.person ?? null });
       });
       await recordAudit(tx, { action: 'region-note.record', caller, subject: country, detail: { noteId, region, outcome, dated } }, at);
       return { noteId, stands: outcome === 'adverse' };
@@ -72,7 +69,7 @@ export class RegionNoteService {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         await awaitedNote(tx, country, noteId, at);
-        await confirmNote(tx, noteId, caller.userId, at);
+        await tx.getRepository(RegionNote).update({ noteId }, { confirmedAt: at, confirmedBy: caller.userId });
       });
       await recordAudit(tx, { action: 'region-note.confirm', caller, subject: country, detail: { noteId } }, at);
       return { noteId, stands: true };
@@ -93,7 +90,7 @@ export class RegionNoteService {
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         requireSameAsker(endAsker?.userId, (await openNote(tx, country, noteId, at)).endAsker?.userId);
         if (stands) await askForRetraction(tx, noteId, reason, caller, at);
-        else await retractNote(tx, noteId, reason, caller.userId, at);
+        else await tx.getRepository(RegionNoteRetraction).insert({ noteId, reason, retractedBy: caller.userId, retractedAt: at });
       });
       const action = stands ? 'region-note.ask-retract' : 'region-note.retract';
       await recordAudit(tx, { action, caller, subject: country, detail: { noteId } }, at);
@@ -109,7 +106,7 @@ export class RegionNoteService {
       let stands = false;
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         stands = !(await openNote(tx, country, noteId, at)).waits;
-        await dropEndRequest(tx, noteId);
+        await tx.getRepository(RegionNote).update({ noteId }, NO_END_REQUEST);
       });
       await recordAudit(tx, { action: 'region-note.keep', caller, subject: country, detail: { noteId } }, at);
       return { noteId, stands };

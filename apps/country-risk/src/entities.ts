@@ -1,0 +1,5 @@
+import { RegionNote } from './country-event/region-note.entity.js';
+import { RegionNoteRetraction } from './country-event/region-note-retraction.entity.js';
+
+/** Every entity of this service. `entities.spec.ts` compares them with the schema. */
+export const ENTITIES = [RegionNote, RegionNoteRetraction];
