@@ -35,7 +35,7 @@ export default {
       name: 'domain-is-pure',
       comment: 'A file of an app without a role suffix is domain: data in, data out.',
       severity: 'error',
-      from: { path: '^apps/(?!console/)[^/]+/src/[^/]+/', pathNot: [`\\.(${ROLES})\\.ts$`, '/migrations/', '/importers/'] },
+      from: { path: '^apps/(?!console/)[^/]+/src/[^/]+/', pathNot: [`\\.(${ROLES})\\.ts$`, '/database/', '/importers/'] },
       to: {
         pathNot: [
           '^apps/[^/]+/src/[^/]+/(?!.*\\.(controller|consumer|dto|service|queries|entity|module|config|worker|client|command)\\.ts$)',

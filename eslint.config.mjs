@@ -58,7 +58,7 @@ export default tseslint.config(
       'no-restricted-globals': ['error', 'localStorage', 'sessionStorage', 'indexedDB', 'caches'],
     },
   },
-  // SQL by hand is as long as the schema is, and vocabularies as long as the field's.
-  { files: ['**/migrations/*.ts', 'libs/contracts/src/vocabulary/*.ts'], rules: { 'max-lines': 'off', 'max-lines-per-function': 'off' } },
+  // Vocabularies are as long as the field's.
+  { files: ['libs/contracts/src/vocabulary/*.ts'], rules: { 'max-lines': 'off', 'max-lines-per-function': 'off' } },
   { files: ['libs/platform/**', 'libs/testing/**'], rules: { 'no-restricted-syntax': 'off' } },
 );

@@ -114,15 +114,13 @@ async function opensKeyStore(adminUrl, keys) {
 }
 
 /** As each database's owner. In this one process: a process for each would load the framework four times over. */
-async function migrate(adminUrl, passwords) {
-  const { runMigrations, ...migrationsOf } = await import(`${DIST}migrations.js`);
+async function migrateAll(adminUrl, passwords) {
+  const { migrate, ...schemaOf } = await import(`${DIST}migrations.js`);
   await Promise.all(
     DATABASES.map(async ({ service, database, roles: [owner] }) => {
-      const applied = await runMigrations(databaseUrl(adminUrl, database, owner, passwords[owner]), migrationsOf[service]).catch(
-        (cause) => {
-          throw new Error(`the migrations of ${service}: ${cause.message}`, { cause });
-        },
-      );
+      const applied = await migrate(databaseUrl(adminUrl, database, owner, passwords[owner]), schemaOf[service]).catch((cause) => {
+        throw new Error(`the migrations of ${service}: ${cause.message}`, { cause });
+      });
       if (applied.length > 0) console.log(`${service}: ${applied.join(', ')}`);
     }),
   );
@@ -163,7 +161,7 @@ async function provisionDatabases(env) {
     await ensureRoles(client, passwords);
     await ensureDatabases(client, env.INTAKE_PERSON_KEY_FILE);
   });
-  await migrate(env.DATABASE_URL, passwords);
+  await migrateAll(env.DATABASE_URL, passwords);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

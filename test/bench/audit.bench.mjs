@@ -25,10 +25,9 @@ import { cpuSeconds } from './cpu.mjs';
 
 const DIST = fileURLToPath(new URL('../../dist/libs/', import.meta.url));
 const load = (file) => import(`${DIST}${file}`);
-const { AUDIT_TABLE_SQL, recordAudit, runMigrations, Transactions } = await load('persistence/src/index.js');
+const { migrate, readSchema, recordAudit, Transactions } = await load('persistence/src/index.js');
 const { AS_SERVICES_CONNECT } = await load('persistence/src/preparing-client.js');
-const { auditLogMigration } = await load('audit/src/log/tables.js');
-const { auditRetentionMigration } = await load('audit/src/log/retention-tables.js');
+const { AUDIT_SQL } = await load('audit/src/index.js');
 const { AuditLogService } = await load('audit/src/log/audit-log.service.js');
 const { Frontier } = await load('audit/src/log/frontier.js');
 const { readLogKeys } = await load('audit/src/log/log-keys.js');
@@ -66,18 +65,15 @@ async function standing(tx, caseId) {
   for (let read = 0; read < 3; read += 1) await tx.query('SELECT * FROM act WHERE act_id <= $1 ORDER BY act_id DESC LIMIT 20', [caseId]);
 }
 
-class Acts1700000000000 {
-  name = 'Acts1700000000000';
-  async up(db) {
-    await db.query(`CREATE TABLE act (act_id bigserial PRIMARY KEY, case_ref uuid NOT NULL, kind text NOT NULL, payload jsonb NOT NULL);
+const ACTS = `CREATE TABLE act (act_id bigserial PRIMARY KEY, case_ref uuid NOT NULL, kind text NOT NULL, payload jsonb NOT NULL);
       CREATE TABLE planned (planned_id int PRIMARY KEY, state text NOT NULL, version int NOT NULL DEFAULT 0);
       INSERT INTO planned SELECT g, 'under-review' FROM generate_series(1, ${CASES}) g;
       GRANT SELECT ON act TO ${ROLE}; GRANT SELECT, UPDATE ON planned TO ${ROLE};
-      CREATE TABLE outbox (outbox_id bigserial PRIMARY KEY, body bytea NOT NULL); ${AUDIT_TABLE_SQL}
-      GRANT INSERT ON act, outbox, audit_entry TO ${ROLE}; GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO ${ROLE};`);
-  }
-  async down() {}
-}
+      CREATE TABLE outbox (outbox_id bigserial PRIMARY KEY, body bytea NOT NULL);
+      GRANT INSERT ON act, outbox, audit_entry TO ${ROLE}; GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO ${ROLE};`;
+const WITH_LOG = `GRANT SELECT, INSERT ON audit_entry, audit_leaf, audit_tile, audit_checkpoint, audit_cosignature TO ${ROLE};
+  GRANT SELECT, DELETE ON audit_pending TO ${ROLE};`;
+const WITHOUT_LOG = 'DROP TRIGGER audit_entry_queued ON audit_entry';
 
 async function database(server, name, password, withLog) {
   const url = (role) => {
@@ -89,10 +85,10 @@ async function database(server, name, password, withLog) {
   const admin = await new DataSource({ type: 'postgres', url: server.url }).initialize();
   await admin.query(`CREATE DATABASE ${name}`);
   await admin.destroy();
-  await runMigrations(url(), [
-    Acts1700000000000,
-    ...(withLog ? [auditLogMigration({ sequencer: ROLE, reader: ROLE }), auditRetentionMigration({ sequencer: ROLE })] : []),
-  ]);
+  await migrate(url(), {
+    ...readSchema({ folder: AUDIT_SQL, libraries: [], roles: [] }),
+    dataMigrations: [{ name: 'migrations/bench.data.sql', sql: `${ACTS} ${withLog ? WITH_LOG : WITHOUT_LOG}` }],
+  });
   const source = await new DataSource({
     type: 'postgres',
     url: url(ROLE),

@@ -2,10 +2,10 @@ import { EVENTS, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import { EVENTS_EXCHANGE } from '@safeguard/messaging';
 import { testDatabase } from '@safeguard/testing';
 import pg from 'pg';
-import { MIGRATIONS as COUNTRY_RISK } from '../../apps/country-risk/src/migrations/index.js';
-import { MIGRATIONS as INTAKE } from '../../apps/intake/src/migrations/index.js';
-import { MIGRATIONS as NOTIFICATION } from '../../apps/notification/src/migrations/index.js';
-import { MIGRATIONS as PARTNER } from '../../apps/reintegration-partner/src/migrations/index.js';
+import { SCHEMA as COUNTRY_RISK } from '../../apps/country-risk/src/database/index.js';
+import { SCHEMA as INTAKE } from '../../apps/intake/src/database/index.js';
+import { SCHEMA as NOTIFICATION } from '../../apps/notification/src/database/index.js';
+import { SCHEMA as PARTNER } from '../../apps/reintegration-partner/src/database/index.js';
 
 const typed = (type: string) => ({ 'cloudEvents:type': type });
 

@@ -18,13 +18,13 @@ test('every right is asked for by a call', () => {
   expect(ACTS.filter((act) => !asked.has(act))).toEqual([]);
 });
 
-test('whoever has to be somebody else is refused by a guard that a migration made, with an answer that is described', () => {
-  const migrations = readdirSync('apps', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.includes('/src/migrations/') && file.endsWith('.ts'))
+test('whoever has to be somebody else is refused by a database guard, with an answer that is described', () => {
+  const sql = readdirSync('apps', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.includes('/src/database/') && file.endsWith('.sql'))
     .map((file) => readFileSync(`apps/${file}`, 'utf8'));
   const problems = readFileSync('docs/problems.md', 'utf8');
   for (const { guard, problem } of SEPARATIONS) {
-    const isMade = migrations.some((text) => text.includes(`CREATE TRIGGER ${guard} `) || text.includes(`CONSTRAINT ${guard} CHECK`));
+    const isMade = sql.some((text) => text.includes(`CREATE TRIGGER ${guard} `) || text.includes(`CONSTRAINT ${guard} CHECK`));
     expect({ guard, isMade, problem, isDescribed: problems.includes(`\`${problem}\``) }).toEqual({
       ...{ guard, isMade: true },
       ...{ problem, isDescribed: true },

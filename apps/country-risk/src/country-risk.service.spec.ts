@@ -15,18 +15,9 @@ import {
 import type { FactsOnRecord, Facts, RiskReviewCompleted } from '@safeguard/contracts';
 import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
 import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
-import { revertAllMigrations, runMigrations, SYSTEM, Transactions } from '@safeguard/persistence';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
-import {
-  AdjustableClock,
-  baselineEvidence,
-  baselineFacts,
-  baselineWindow,
-  testDatabase,
-  testIssuer,
-  testVhost,
-  until,
-} from '@safeguard/testing';
+import { AdjustableClock, baselineEvidence, baselineFacts, baselineWindow, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { DemoUserName } from '@safeguard/identity';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
@@ -41,7 +32,6 @@ import { countryRiskOptions } from './country-risk.service-options.js';
 import { EndedEventsWorker } from './country-event/ended-events.worker.js';
 import { IndicatorWatchService } from './indicator/indicator-watch.service.js';
 import { ReplayService } from './review/replay.service.js';
-import { MIGRATIONS } from './migrations/index.js';
 import { databaseWithoutNeighbours } from '../test/database.js';
 
 const TODAY = '2026-11-20';
@@ -928,16 +918,4 @@ describe('country-risk', () => {
     const { rows } = await db.query('SELECT count(*)::int AS n FROM dead_letter');
     expect(rows[0].n).toBe(0);
   });
-});
-
-test('the migrations can be taken back', async () => {
-  const database = await testDatabase('country-risk', MIGRATIONS);
-  await revertAllMigrations(database.ownerUrl, MIGRATIONS);
-  const client = new pg.Client({ connectionString: database.superUrl });
-  await client.connect();
-  const { rows } = await client.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'migration'");
-  await client.end();
-  expect(rows).toEqual([]);
-  expect(await runMigrations(database.ownerUrl, MIGRATIONS)).toHaveLength(MIGRATIONS.length);
-  await database.drop();
 });

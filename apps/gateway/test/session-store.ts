@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestDatabase } from '@safeguard/testing';
-import { MIGRATIONS } from '../src/migrations/index.js';
+import { SCHEMA } from '../src/database/index.js';
 
 export interface SessionStore {
   readonly database: TestDatabase;
@@ -16,7 +16,7 @@ export interface SessionStore {
 
 /** A database and a key for sessions, of one test file. */
 export async function sessionStore(publicUrl = 'http://127.0.0.1:8080'): Promise<SessionStore> {
-  const database = await testDatabase('gateway', MIGRATIONS);
+  const database = await testDatabase('gateway', SCHEMA);
   const folder = await mkdtemp(join(tmpdir(), 'safeguard-gateway-'));
   const keyFile = join(folder, 'session.key');
   await writeFile(keyFile, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600 });

@@ -14,8 +14,8 @@ import request from 'supertest';
 import type { Response } from 'supertest';
 import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
-import { MIGRATIONS as KEY_MIGRATIONS } from '../src/key-store/migrations/index.js';
-import { MIGRATIONS } from '../src/migrations/index.js';
+import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
+import { SCHEMA } from '../src/database/index.js';
 import { AgeingWorker } from '../src/planned-return/ageing.worker.js';
 import { Connections, givenCase } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
@@ -51,8 +51,8 @@ export class ActingIntake {
 
   static async start(environment: Readonly<Record<string, string>> = {}): Promise<ActingIntake> {
     const [database, keys, vhost, issuer] = await Promise.all([
-      testDatabase('intake', MIGRATIONS),
-      testDatabase('intake-keys', KEY_MIGRATIONS),
+      testDatabase('intake', SCHEMA),
+      testDatabase('intake-keys', KEY_SCHEMA),
       testVhost(),
       testIssuer(),
     ]);

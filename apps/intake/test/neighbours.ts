@@ -12,18 +12,11 @@ import {
   RiskReviewStandingQuestion,
   SupportStandingQuestion,
 } from '@safeguard/contracts';
-import {
-  DEAD_LETTER_ALERTS_SQL,
-  MESSAGING_TABLES_SQL,
-  MessagingModule,
-  Outbox,
-  RabbitMqClient,
-  RabbitMqServer,
-} from '@safeguard/messaging';
+import { MESSAGING_SQL, MessagingModule, Outbox, RabbitMqClient, RabbitMqServer } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { PersistenceModule, SYSTEM, Transactions } from '@safeguard/persistence';
 import { createService } from '@safeguard/platform';
-import { testDatabase } from '@safeguard/testing';
+import { testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 
 export type Answer =
@@ -128,16 +121,12 @@ const PARTS = {
   notification: { role: 'notification_app', consumer: NotificationConsumer },
 } as const;
 
-class NeighbourTables1700000000000 {
-  async up(db: { query(sql: string): Promise<unknown> }): Promise<void> {
-    // A neighbour keeps no audit log, but the library asks once a minute whether something waits for it.
-    await db.query(`${MESSAGING_TABLES_SQL} ${DEAD_LETTER_ALERTS_SQL} CREATE TABLE audit_pending (audit_entry_id bigint);
-      GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`);
-  }
-  async down(): Promise<void> {
-    // throw-away databases only
-  }
-}
+// A neighbour keeps no audit log, but the library asks once a minute whether something waits for it.
+const NEIGHBOUR_SCHEMA = testSchema(
+  `CREATE TABLE audit_pending (audit_entry_id bigint);
+   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`,
+  MESSAGING_SQL,
+);
 
 export interface RunningNeighbour {
   readonly neighbour: Neighbour;
@@ -150,7 +139,7 @@ export interface RunningNeighbour {
 
 /** A second and a third service on the virtual host, real ones with the library in them, that answer intake's questions. */
 export async function startNeighbour(service: keyof typeof PARTS, amqpUrl: string): Promise<RunningNeighbour> {
-  const database: TestDatabase = await testDatabase(service, [NeighbourTables1700000000000]);
+  const database: TestDatabase = await testDatabase(service, NEIGHBOUR_SCHEMA);
   const { role, consumer } = PARTS[service];
   @Module({})
   class NeighbourModule {}

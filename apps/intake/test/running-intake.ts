@@ -21,8 +21,8 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import type pg from 'pg';
 import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
-import { MIGRATIONS as KEY_MIGRATIONS } from '../src/key-store/migrations/index.js';
-import { MIGRATIONS } from '../src/migrations/index.js';
+import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
+import { SCHEMA } from '../src/database/index.js';
 import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
 import { Connections, DIGEST } from './case-file.js';
 import { EIGHT, safeguards } from './standing.js';
@@ -42,8 +42,8 @@ export class RunningIntake {
 
   static async start(): Promise<RunningIntake> {
     const [database, keys, vhost, issuer] = await Promise.all([
-      testDatabase('intake', MIGRATIONS),
-      testDatabase('intake-keys', KEY_MIGRATIONS),
+      testDatabase('intake', SCHEMA),
+      testDatabase('intake-keys', KEY_SCHEMA),
       testVhost(),
       testIssuer(),
     ]);

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
 import { migrateService } from '@safeguard/persistence';
-import { MIGRATIONS } from './migrations/index.js';
+import { SCHEMA } from './database/index.js';
 
-await migrateService('issuer', MIGRATIONS);
+await migrateService('issuer', SCHEMA);

@@ -1,7 +1,4 @@
 import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
-import { revertAllMigrations, runMigrations } from '@safeguard/persistence';
-import { testDatabase } from '@safeguard/testing';
-import { MIGRATIONS } from './migrations/index.js';
 import { NotificationConfig } from './notification.config.js';
 import { NotificationModule } from './notification.module.js';
 
@@ -15,14 +12,4 @@ test('every handler says who may call it', async () => {
     NOTIFICATION_MAIL_FROM: 'safeguard@example.org',
   });
   await assertEveryHandlerIsDeclared(NotificationModule.forRoot(config));
-});
-
-test('migrations can be taken back and applied again', async () => {
-  const database = await testDatabase('notification', MIGRATIONS);
-  try {
-    await revertAllMigrations(database.ownerUrl, MIGRATIONS);
-    expect(await runMigrations(database.ownerUrl, MIGRATIONS)).toHaveLength(MIGRATIONS.length);
-  } finally {
-    await database.drop();
-  }
 });

@@ -3,10 +3,9 @@ import type { MessageClass } from '@safeguard/contracts';
 import { sqlStateOf } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { emptyTables, MailHost, testAuditKeyFile } from '@safeguard/testing';
-import type { QueryRunner } from 'typeorm';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground } from '../../../libs/messaging/test/service-harness.js';
-import { MIGRATIONS } from '../src/migrations/index.js';
+import { SCHEMA } from '../src/database/index.js';
 import { NotificationConfig } from '../src/notification.config.js';
 import { notificationOptions } from '../src/notification.service-options.js';
 import { Sender } from '../src/delivery/sender.service.js';
@@ -49,7 +48,7 @@ export class NotificationHarness extends ServiceHarness {
 
   static async start(more: Partial<NotificationConfig> = {}): Promise<NotificationHarness> {
     const mail = await MailHost.start();
-    const ground = await ServiceHarness.groundOf('notification', MIGRATIONS, NOW, ({ database, vhost, issuer }) =>
+    const ground = await ServiceHarness.groundOf('notification', SCHEMA, NOW, ({ database, vhost, issuer }) =>
       notificationOptions(
         Object.assign(new NotificationConfig(), {
           DATABASE_URL: database.url('notification_app'),
@@ -93,13 +92,6 @@ export class NotificationHarness extends ServiceHarness {
   async due(): Promise<void> {
     await this.app.get(DueWorker).runDue();
     await this.app.get(Sender).idle();
-  }
-
-  /** The rows that are there, as an older version would have left them, go through that migration. */
-  async upgrade(name: string): Promise<void> {
-    const migration = MIGRATIONS.map((Each) => new Each()).find((each) => each.name?.startsWith(name));
-    await migration!.down(this.db as unknown as QueryRunner);
-    await migration!.up(this.db as unknown as QueryRunner);
   }
 
   async reset(): Promise<void> {

@@ -1,10 +1,9 @@
 import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
 import { RabbitMqServer } from '@safeguard/messaging';
 import { Clock, createService } from '@safeguard/platform';
-import { revertAllMigrations, runMigrations } from '@safeguard/persistence';
 import pg from 'pg';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testVhost, until } from '@safeguard/testing';
-import { MIGRATIONS } from './migrations/index.js';
+import { SCHEMA } from './database/index.js';
 import { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { ReintegrationPartnerModule } from './reintegration-partner.module.js';
 import { reintegrationPartnerOptions } from './reintegration-partner.service-options.js';
@@ -20,25 +19,8 @@ test('every handler says who may call it', async () => {
   await assertEveryHandlerIsDeclared(ReintegrationPartnerModule.forRoot(config));
 });
 
-test('migrations can be taken back and applied again', async () => {
-  const database = await testDatabase('reintegration-partner', MIGRATIONS);
-  try {
-    await revertAllMigrations(database.ownerUrl, MIGRATIONS);
-    const client = new pg.Client({ connectionString: database.ownerUrl });
-    await client.connect();
-    const left = await client.query(
-      `SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r' AND relname <> 'migration'`,
-    );
-    await client.end();
-    expect(left.rows).toEqual([]);
-    expect(await runMigrations(database.ownerUrl, MIGRATIONS)).toHaveLength(MIGRATIONS.length);
-  } finally {
-    await database.drop();
-  }
-});
-
 test('demonstration partners are loaded when told to, once, with enough for every service', async () => {
-  const [database, vhost] = await Promise.all([testDatabase('reintegration-partner', MIGRATIONS), testVhost()]);
+  const [database, vhost] = await Promise.all([testDatabase('reintegration-partner', SCHEMA), testVhost()]);
   const config = Object.assign(new ReintegrationPartnerConfig(), {
     DATABASE_URL: database.url('reintegration_partner_app'),
     AUDIT_KEY_FILE: testAuditKeyFile(),

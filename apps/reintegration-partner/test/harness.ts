@@ -7,7 +7,7 @@ import { baselineEvidence, baselineFacts, emptyTables, testAuditKeyFile, until, 
 import type request from 'supertest';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground, User } from '../../../libs/messaging/test/service-harness.js';
-import { MIGRATIONS } from '../src/migrations/index.js';
+import { SCHEMA } from '../src/database/index.js';
 import { ReintegrationPartnerConfig } from '../src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../src/reintegration-partner.service-options.js';
 import { DueWorker } from '../src/timer/due.worker.js';
@@ -61,7 +61,7 @@ export class PartnerHarness extends ServiceHarness {
 
   static async start(): Promise<PartnerHarness> {
     return new PartnerHarness(
-      await ServiceHarness.groundOf('reintegration-partner', MIGRATIONS, `${TODAY}T09:00:00.000Z`, ({ database, vhost, issuer }) =>
+      await ServiceHarness.groundOf('reintegration-partner', SCHEMA, `${TODAY}T09:00:00.000Z`, ({ database, vhost, issuer }) =>
         reintegrationPartnerOptions(
           Object.assign(new ReintegrationPartnerConfig(), {
             DATABASE_URL: database.url('reintegration_partner_app'),

@@ -60,16 +60,15 @@ async function bundle(main, built) {
   }
 }
 
-/** Exports `runMigrations`, and the migrations of each database under the name of its service. */
+/** Exports `migrate`, and the schema of each database under the name of its service. */
 async function bundleMigrations(built) {
   const runner = './libs/persistence/src/migrations.js';
   if (!existsSync(join(built, runner))) return;
   const lists = DATABASES.map(
-    ({ service, migrations = `apps/${service}/src/migrations/index.js` }) =>
-      `export { MIGRATIONS as "${service}" } from './${migrations}';`,
+    ({ service, schema = `apps/${service}/src/database/index.js` }) => `export { SCHEMA as "${service}" } from './${schema}';`,
   );
   const file = join(built, 'migrations.js');
-  writeFileSync(file, ["import 'reflect-metadata';", `export { runMigrations } from '${runner}';`, ...lists].join('\n'));
+  writeFileSync(file, ["import 'reflect-metadata';", `export { migrate } from '${runner}';`, ...lists].join('\n'));
   await bundle(file, built);
 }
 

@@ -10,7 +10,7 @@ export const DATABASES = [
     service: 'intake-keys',
     database: 'safeguard_intake_keys',
     roles: ['intake_keys_owner', 'intake_keys_app'],
-    migrations: 'apps/intake/src/key-store/migrations/index.js',
+    schema: 'apps/intake/src/database/keys/index.js',
   },
   { service: 'country-risk', database: 'safeguard_country_risk', roles: ['country_risk_owner', 'country_risk_app'] },
   {

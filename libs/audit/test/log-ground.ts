@@ -1,30 +1,19 @@
-import { AUDIT_TABLE_SQL, recordAudit, Transactions } from '@safeguard/persistence';
-import type { MigrationClass } from '@safeguard/persistence';
-import { testAuditKeyFile, testDatabase } from '@safeguard/testing';
+import { recordAudit, Transactions } from '@safeguard/persistence';
+import { testAuditKeyFile, testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { AUDIT_SQL } from '../src/index.js';
 import { readLogKeys } from '../src/log/log-keys.js';
-import { auditRetentionMigration } from '../src/log/retention-tables.js';
 import { Sequencer } from '../src/log/sequencer.service.js';
-import { auditLogMigration } from '../src/log/tables.js';
 
-class Entries1700000000000 implements MigrationInterface {
-  readonly name = 'Entries1700000000000';
-  async up(db: QueryRunner): Promise<void> {
-    await db.query(`${AUDIT_TABLE_SQL} GRANT INSERT ON audit_entry TO notification_app`);
-  }
-  async down(db: QueryRunner): Promise<void> {
-    await db.query('DROP TABLE audit_entry');
-  }
-}
-
-export const LOG_MIGRATIONS = [
-  Entries1700000000000,
-  auditLogMigration({ sequencer: 'notification_app', reader: 'notification_app' }),
-  auditRetentionMigration({ sequencer: 'notification_app' }),
-];
+/** The library's SQL, with the grants that a service adds. Every caller may read `audit_entry`. */
+const LOG_SCHEMA = testSchema(
+  `GRANT SELECT, INSERT ON audit_entry, audit_leaf, audit_tile, audit_checkpoint, audit_cosignature TO notification_app;
+   GRANT SELECT, DELETE ON audit_pending TO notification_app;
+   GRANT EXECUTE ON FUNCTION end_audit_entries TO notification_app;`,
+  AUDIT_SQL,
+);
 export const ORIGIN = 'safeguard.example/api/audit/notification';
 export const OLGA = { organisation: 'authority-north', userId: 'issuer|olga', roles: ['officer'] };
 export const AUDITOR = { organisation: 'audit-office', userId: 'issuer|ada', roles: ['auditor'] };
@@ -46,8 +35,8 @@ export class LogGround {
     this.sequencer = new Sequencer(transactions, this.keys);
   }
 
-  static async start(more: readonly MigrationClass[] = []): Promise<LogGround> {
-    const database = await testDatabase('notification', [...LOG_MIGRATIONS, ...more]);
+  static async start(): Promise<LogGround> {
+    const database = await testDatabase('notification', LOG_SCHEMA);
     const dataSource = await new DataSource({ type: 'postgres', url: database.url('notification_app'), poolSize: 6 }).initialize();
     const outside = new pg.Client({ connectionString: database.superUrl });
     await outside.connect();

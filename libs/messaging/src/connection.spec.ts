@@ -5,7 +5,7 @@ import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { Channel, ChannelModel } from 'amqplib';
 import pg from 'pg';
-import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { BrokerConnection } from './connection.js';
 import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer, Reject } from './index.js';
@@ -33,7 +33,7 @@ const start = (tuning = {}): Promise<ServiceUnderTest> =>
 beforeAll(async () => {
   vhost = await testVhost();
   proxy = await proxyTo(vhost.url);
-  database = await testDatabase('country-risk', [TestTables1700000000000]);
+  database = await testDatabase('country-risk', TEST_SCHEMA);
   db = new pg.Pool({ connectionString: database.superUrl });
   risk = await start();
   probe = await Probe.open(vhost.url);

@@ -8,7 +8,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
-import { CountryRiskConsumer, FAST, Probe, Script, submitted, TestTables1700000000000, plain } from '../test/harness.js';
+import { CountryRiskConsumer, FAST, Probe, Script, submitted, TEST_SCHEMA, plain } from '../test/harness.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import { MessagingModule, RabbitMqServer, Reject } from './index.js';
 
@@ -27,7 +27,7 @@ const PATH = '/api/dead-letters/country-risk';
 beforeAll(async () => {
   vhost = await testVhost();
   issuer = await testIssuer();
-  database = await testDatabase('country-risk', [TestTables1700000000000]);
+  database = await testDatabase('country-risk', TEST_SCHEMA);
   db = new pg.Pool({ connectionString: database.superUrl });
   app = await createService({
     name: 'country-risk',

@@ -3,7 +3,7 @@ import { newId } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
-import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { Reject } from './index.js';
 import type { Received } from './index.js';
@@ -16,7 +16,7 @@ let probe: Probe;
 
 beforeAll(async () => {
   vhost = await testVhost();
-  database = await testDatabase('country-risk', [TestTables1700000000000]);
+  database = await testDatabase('country-risk', TEST_SCHEMA);
   risk = await serviceUnderTest({
     service: 'country-risk',
     amqpUrl: vhost.url,

@@ -5,7 +5,7 @@ import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import { Clock } from '@safeguard/platform';
 import fc from 'fast-check';
 import pg from 'pg';
-import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { Housekeeping } from './housekeeping.js';
 import { Inbox } from './index.js';
@@ -21,7 +21,7 @@ const clock = new AdjustableClock('2026-03-01T10:00:00Z');
 
 beforeAll(async () => {
   vhost = await testVhost();
-  database = await testDatabase('country-risk', [TestTables1700000000000]);
+  database = await testDatabase('country-risk', TEST_SCHEMA);
   risk = await serviceUnderTest({
     service: 'country-risk',
     amqpUrl: vhost.url,

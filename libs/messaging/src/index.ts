@@ -1,5 +1,4 @@
 export { runWithCauses } from './cause.js';
-export { DeadLetterAlerts1768100000101 } from './dead-letter-alerts.migration.js';
 export { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 export { declareTopology } from './declare-topology.js';
 export { DeliveryContext } from './delivery.js';
@@ -16,15 +15,14 @@ export { MessagingModule } from './messaging.module.js';
 export type { MessagingModuleOptions, MessagingTuning } from './messaging.options.js';
 export { OtherEyes } from './other-eyes.js';
 export type { Signer } from './other-eyes.js';
-export { EndedCases1769800000300 } from './ended-cases.migration.js';
-export { ownMessagesMigration } from './own-messages.migration.js';
-export { ownVoiceMigration } from './own-voice.migration.js';
 export { Outbox } from './outbox.js';
 export { QueueDepth } from './queue-depth.service.js';
 export { RabbitMqClient } from './rabbitmq.client.js';
 export { RabbitMqServer } from './rabbitmq.server.js';
 export { StalledLog } from './stalled-log.js';
 export { StalledWork } from './stalled-work.js';
-export { DEAD_LETTER_ALERTS_SQL, MESSAGING_TABLES_DROP_SQL, MESSAGING_TABLES_SQL } from './tables.js';
 export { EVENTS_EXCHANGE, LIVE_EXCHANGE } from './topology.js';
 export { within } from './within.js';
+
+/** The outbox, inbox and dead-letter tables. Each service adds its own policies and grants. */
+export const MESSAGING_SQL: URL = new URL('./database/', import.meta.url);

@@ -2,7 +2,7 @@ import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
 import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
-import { TestTables1700000000000 } from '../test/harness.js';
+import { TEST_SCHEMA } from '../test/harness.js';
 import { extendLeases, postpone, takeExpired } from './outbox.queries.js';
 
 const BACKLOG = 300;
@@ -12,7 +12,7 @@ let ids: string[];
 
 /** As after an outage of the broker: the statements were planned while the table was known to be empty, and now it is not. */
 beforeEach(async () => {
-  database = await testDatabase('intake', [TestTables1700000000000]);
+  database = await testDatabase('intake', TEST_SCHEMA);
   const options = `${AS_SERVICES_CONNECT.options} -c plan_cache_mode=force_generic_plan`;
   const extra = { ...AS_SERVICES_CONNECT, options, max: 1 };
   source = await new DataSource({ type: 'postgres', url: database.ownerUrl, extra }).initialize();

@@ -12,7 +12,7 @@ import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
-import { Probe, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { Probe, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth, RabbitMqClient } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
@@ -32,7 +32,7 @@ let tapped: ConsumeMessage[];
 beforeAll(async () => {
   vhost = await testVhost();
   proxy = await proxyTo(vhost.url);
-  database = await testDatabase('intake', [TestTables1700000000000]);
+  database = await testDatabase('intake', TEST_SCHEMA);
   db = new pg.Pool({ connectionString: database.superUrl });
   first = await serviceUnderTest({ service: 'intake', amqpUrl: proxy.url, databaseUrl: database.ownerUrl });
   second = await serviceUnderTest({ service: 'intake', amqpUrl: vhost.url, databaseUrl: database.ownerUrl });

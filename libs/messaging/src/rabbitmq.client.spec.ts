@@ -3,7 +3,7 @@ import { messageOf, RiskReviewStandingQuestion, StandingAnswer, SupportStandingQ
 import { newId } from '@safeguard/platform';
 import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
-import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TestTables1700000000000, plain } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TEST_SCHEMA, plain } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { envelopeHeaders } from './envelope.js';
 import { NoAnswer, RabbitMqClient } from './index.js';
@@ -19,10 +19,7 @@ let probe: Probe;
 beforeAll(async () => {
   vhost = await testVhost();
   proxy = await proxyTo(vhost.url);
-  databases = await Promise.all([
-    testDatabase('intake', [TestTables1700000000000 as never]),
-    testDatabase('country-risk', [TestTables1700000000000 as never]),
-  ]);
+  databases = await Promise.all([testDatabase('intake', TEST_SCHEMA), testDatabase('country-risk', TEST_SCHEMA)]);
   risk = await startRisk();
   intake = await serviceUnderTest({ service: 'intake', amqpUrl: proxy.url, databaseUrl: databases[0]?.ownerUrl ?? '' });
   probe = await Probe.open(vhost.url);

@@ -23,7 +23,7 @@ import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import { concat, from, map, Observable, throwError, timer } from 'rxjs';
-import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { DeliveryContext, EVENTS_EXCHANGE, Outbox, RabbitMqClient } from './index.js';
 import type { Received } from './index.js';
@@ -119,7 +119,7 @@ class Consumer {
 
 beforeAll(async () => {
   vhost = await testVhost();
-  database = await testDatabase('country-risk', [TestTables1700000000000]);
+  database = await testDatabase('country-risk', TEST_SCHEMA);
   db = new pg.Pool({ connectionString: database.superUrl });
   risk = await start([Consumer]);
   probe = await Probe.open(vhost.url);

@@ -4,7 +4,7 @@ import { metrics, newId } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
-import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { Inbox, Outbox, RabbitMqClient } from './index.js';
 
@@ -19,10 +19,7 @@ let probe: Probe;
 beforeAll(async () => {
   metrics.resetMetrics(); // the files before in this process counted too
   vhost = await testVhost();
-  [intakeDb, riskDb] = await Promise.all([
-    testDatabase('intake', [TestTables1700000000000 as never]),
-    testDatabase('country-risk', [TestTables1700000000000 as never]),
-  ]);
+  [intakeDb, riskDb] = await Promise.all([testDatabase('intake', TEST_SCHEMA), testDatabase('country-risk', TEST_SCHEMA)]);
   risk = await serviceUnderTest({
     service: 'country-risk',
     amqpUrl: vhost.url,

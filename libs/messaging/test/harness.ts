@@ -17,29 +17,26 @@ import {
   RiskReviewStandingQuestion,
 } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts, MessageClass, ServiceName } from '@safeguard/contracts';
-import { AUDIT_TABLE_SQL, PersistenceModule } from '@safeguard/persistence';
+import { AUDIT_SQL } from '@safeguard/audit';
+import { PersistenceModule } from '@safeguard/persistence';
 import { createService, newId, traceFrom } from '@safeguard/platform';
 import type { Override } from '@safeguard/platform';
+import { testSchema } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type { ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
 import { envelopeHeaders } from '../src/envelope.js';
-import { DEAD_LETTER_ALERTS_SQL, MESSAGING_TABLES_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
+import { MESSAGING_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
 import { exchangeOf, requestsQueue } from '../src/topology.js';
 
 /** The library's tables and one effect: the highest revision seen of a case, and how often it was written. */
-export class TestTables1700000000000 {
-  async up(db: { query(sql: string): Promise<unknown> }): Promise<void> {
-    await db.query(`${MESSAGING_TABLES_SQL} ${DEAD_LETTER_ALERTS_SQL} ${AUDIT_TABLE_SQL}
-      GRANT INSERT ON audit_entry TO PUBLIC;
-      CREATE TABLE effect (case_ref uuid PRIMARY KEY, revision int NOT NULL, times int NOT NULL DEFAULT 1);
-      GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, effect TO PUBLIC;`);
-  }
-
-  async down(): Promise<void> {
-    // throw-away databases only
-  }
-}
+export const TEST_SCHEMA = testSchema(
+  `GRANT INSERT ON audit_entry TO PUBLIC;
+   CREATE TABLE effect (case_ref uuid PRIMARY KEY, revision int NOT NULL, times int NOT NULL DEFAULT 1);
+   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, effect TO PUBLIC;`,
+  AUDIT_SQL,
+  MESSAGING_SQL,
+);
 
 export const RECORD_EFFECT = `
   INSERT INTO effect (case_ref, revision) SELECT * FROM unnest($1::uuid[], $2::int[])

@@ -40,11 +40,11 @@ export abstract class ServiceHarness {
 
   protected static async groundOf(
     service: DatabaseService,
-    migrations: Parameters<typeof testDatabase>[1],
+    schema: Parameters<typeof testDatabase>[1],
     now: string,
     optionsOf: (addresses: Addresses) => ServiceOptions,
   ): Promise<Ground> {
-    const [database, vhost, issuer] = await Promise.all([testDatabase(service, migrations), testVhost(), testIssuer()]);
+    const [database, vhost, issuer] = await Promise.all([testDatabase(service, schema), testVhost(), testIssuer()]);
     const clock = new AdjustableClock(now);
     const app = await createService(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
     await app.startAllMicroservices();

@@ -2,23 +2,6 @@ import { currentTrace } from '@safeguard/platform';
 import type { AccessContext } from './access-context.js';
 import type { Tx } from './transactions.js';
 
-/** Insert-only; numbered and signed later by a single leader (design 10, ruling 21). Run as owner, then grant INSERT. */
-export const AUDIT_TABLE_SQL = `
-CREATE TABLE audit_entry (
-  audit_entry_id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-  recorded_at timestamptz NOT NULL,
-  action text NOT NULL,
-  actor text NOT NULL,
-  organisation text NOT NULL,
-  roles text[] NOT NULL,
-  subject text NOT NULL,
-  detail jsonb NOT NULL
-);
-CREATE INDEX audit_entry_subject ON audit_entry (subject, recorded_at, audit_entry_id);
-CREATE INDEX audit_entry_actor ON audit_entry (actor, recorded_at, audit_entry_id);
-CREATE INDEX audit_entry_recorded ON audit_entry (recorded_at, audit_entry_id);
-`;
-
 export interface AuditEntry {
   /** Named act of the policy, `return.decide`. */
   readonly action: string;

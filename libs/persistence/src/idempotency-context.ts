@@ -51,17 +51,3 @@ export function openedAnswer(pending: PendingIdempotency, stored: unknown): unkn
 }
 
 export const IDEMPOTENCY_COLUMNS = 'organisation, user_id, key, request_digest, answer';
-
-/** Run as owner, then grant SELECT, INSERT, DELETE to the role that answers requests. */
-export const IDEMPOTENCY_TABLE_SQL = `
-CREATE TABLE idempotency_key (
-  organisation text NOT NULL,
-  user_id text NOT NULL,
-  key text NOT NULL,
-  request_digest text NOT NULL,
-  answer jsonb NOT NULL,
-  created_at timestamptz NOT NULL DEFAULT now(),
-  CONSTRAINT idempotency_key_once PRIMARY KEY (organisation, user_id, key)
-);
-CREATE INDEX idempotency_key_age ON idempotency_key (created_at);
-`;

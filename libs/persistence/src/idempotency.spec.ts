@@ -1,30 +1,23 @@
 import { Body, Controller, HttpCode, Inject, Module, Post } from '@nestjs/common';
 import { createService, Problem } from '@safeguard/platform';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { testDatabase } from '@safeguard/testing';
+import { testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { IsInt, IsOptional, IsString } from 'class-validator';
 import request from 'supertest';
 import { DataSource } from 'typeorm';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import type { AccessContext } from './access-context.js';
-import { IDEMPOTENCY_TABLE_SQL } from './idempotency-context.js';
 import { purgeIdempotencyKeys } from './idempotency-purge.js';
 import { Idempotent } from './idempotency.interceptor.js';
 import { PersistenceModule } from './persistence.module.js';
+import { IDEMPOTENCY_SQL } from './schema.js';
 import { Transactions } from './transactions.js';
 
-class Entries1700000000000 implements MigrationInterface {
-  async up(db: QueryRunner): Promise<void> {
-    await db.query(`CREATE TABLE entry (entry_id bigint GENERATED ALWAYS AS IDENTITY, text text NOT NULL); ${IDEMPOTENCY_TABLE_SQL}`);
-    await db.query(
-      'GRANT SELECT, INSERT ON entry TO notification_app; GRANT SELECT, INSERT, DELETE ON idempotency_key TO notification_app',
-    );
-  }
-  async down(db: QueryRunner): Promise<void> {
-    await db.query('DROP TABLE entry, idempotency_key');
-  }
-}
+const ENTRIES = testSchema(
+  `CREATE TABLE entry (entry_id bigint GENERATED ALWAYS AS IDENTITY, text text NOT NULL);
+   GRANT SELECT, INSERT ON entry TO notification_app; GRANT SELECT, INSERT, DELETE ON idempotency_key TO notification_app`,
+  IDEMPOTENCY_SQL,
+);
 
 class EntryDto {
   @IsString() text!: string;
@@ -68,7 +61,7 @@ describe('Idempotency-Key', () => {
     (await app.get(DataSource).query<{ text: string }[]>('SELECT text FROM entry ORDER BY entry_id')).map((row) => row.text);
 
   beforeAll(async () => {
-    database = await testDatabase('notification', [Entries1700000000000]);
+    database = await testDatabase('notification', ENTRIES);
     @Module({
       imports: [PersistenceModule.forRoot({ url: database.url('notification_app'), entities: [] })],
       controllers: [EntryController],

@@ -1,38 +1,97 @@
 import { loadConfig } from '@safeguard/platform';
 import { IsUrl } from 'class-validator';
-import { DataSource } from 'typeorm';
-import type { MigrationInterface } from 'typeorm';
+import type { Client } from 'pg';
+import { dropObjects } from './drop-objects.js';
+import { digestOf } from './schema.js';
+import type { Schema, SqlFile } from './schema.js';
 import { UtcClient } from './utc-client.js';
 
-export type MigrationClass = new () => MigrationInterface;
+/** The table that TypeORM created in data format 1, with its constraint name. */
+const HISTORY_TABLE = `CREATE TABLE IF NOT EXISTS migration (
+  id serial CONSTRAINT "PK_3043fc6b8af7c99b8b98830094f" PRIMARY KEY, "timestamp" bigint NOT NULL, name varchar NOT NULL)`;
+const BASELINE = 'baseline';
+/** Prefix of the row that holds the digest of the object files; its `timestamp` column holds their revision. */
+const OBJECTS = 'objects:';
+const FORMAT_1_RELEASE = 'b92099ab';
 
-function sourceOf(url: string, migrations: readonly MigrationClass[]): DataSource {
-  return new DataSource({
-    type: 'postgres',
-    url,
-    migrations: [...migrations],
-    migrationsTableName: 'migration',
-    entities: [],
-    extra: { Client: UtcClient },
-  });
+interface HistoryRow {
+  readonly name: string;
+  readonly timestamp: string;
 }
 
-/** Brings a database up to date as its owner, each migration in a transaction of its own; returns the names applied. */
-export async function runMigrations(url: string, migrations: readonly MigrationClass[]): Promise<string[]> {
-  const source = await sourceOf(url, migrations).initialize();
+function refuseOlderDatabase(history: readonly HistoryRow[], schema: Schema): void {
+  if (history.length === 0 || history.some(({ name }) => name === BASELINE)) return;
+  const missing = schema.releasedMigrations.filter((released) => !history.some(({ name }) => name === released));
+  if (missing.length === 0) return;
+  throw new Error(
+    `This database is older than release ${FORMAT_1_RELEASE}: it lacks ${missing.length} of that release's migrations. ` +
+      `Nothing was changed. Start release ${FORMAT_1_RELEASE} on it once, then upgrade to this version.`,
+  );
+}
+
+function refuseNewerDatabase(history: readonly HistoryRow[], schema: Schema): void {
+  const known = new Set([...schema.tableMigrations, ...schema.dataMigrations].map(({ name }) => name));
+  const newer = history.find(({ name, timestamp }) =>
+    name.startsWith(OBJECTS) ? Number(timestamp) > schema.revision : name.startsWith('migrations/') && !known.has(name),
+  );
+  if (newer === undefined) return;
+  const found = newer.name.startsWith(OBJECTS) ? `schema revision ${newer.timestamp}` : newer.name;
+  throw new Error(
+    `This database is newer than this version of the software: it has ${found}. Nothing was changed. ` +
+      'Run the version that last upgraded it, or restore a backup made before that upgrade.',
+  );
+}
+
+async function run(client: Client, files: readonly SqlFile[]): Promise<void> {
+  for (const { name, sql } of files) {
+    await client.query(sql).catch((cause: unknown) => {
+      throw new Error(`${name} failed, and nothing was changed: ${(cause as Error).message}`, { cause });
+    });
+  }
+}
+
+async function upgrade(client: Client, schema: Schema): Promise<string[]> {
+  await client.query(HISTORY_TABLE);
+  const { rows: history } = await client.query<HistoryRow>('SELECT name, "timestamp" FROM migration');
+  refuseOlderDatabase(history, schema);
+  refuseNewerDatabase(history, schema);
+
+  const isPending = ({ name }: { name: string }): boolean => !history.some((row) => row.name === name);
+  const tableMigrations = schema.tableMigrations.filter(isPending);
+  const dataMigrations = schema.dataMigrations.filter(isPending);
+  const objects = { name: `${OBJECTS}${digestOf(schema.objects)}` };
+  const steps = [...[{ name: BASELINE }].filter(isPending), ...tableMigrations, objects, ...dataMigrations];
+  if (!steps.some(isPending)) return [];
+
+  // A database of format 1 already has the baseline's tables. It is adopted by recording the baseline without running it.
+  if (history.length === 0) await run(client, schema.baseline);
+  else await dropObjects(client, schema.roles);
+  await run(client, tableMigrations);
+  // Functions are created in alphabetical order, so one may call another that does not exist yet.
+  await client.query('SET LOCAL check_function_bodies = off');
+  await run(client, schema.objects);
+  await run(client, dataMigrations);
+
+  const names = steps.map(({ name }) => name);
+  await client.query('DELETE FROM migration WHERE starts_with(name, $1)', [OBJECTS]);
+  await client.query('INSERT INTO migration ("timestamp", name) SELECT $1, unnest($2::text[])', [schema.revision, names]);
+  return names;
+}
+
+/** Brings a database up to date, as its owner and in one transaction. Returns the steps that it applied. */
+export async function migrate(url: string, schema: Schema): Promise<string[]> {
+  const client = new UtcClient({ connectionString: url });
+  client.on('error', () => undefined); // The running query rejects with the same error.
+  await client.connect();
   try {
-    // Two starters at once: the second waits here and then finds nothing to do.
-    const runner = source.createQueryRunner();
-    await runner.query("SELECT pg_advisory_lock(hashtext('return-safeguard-migrations'))");
-    try {
-      const applied = await source.runMigrations({ transaction: 'each' });
-      return applied.map((migration) => migration.name);
-    } finally {
-      await runner.query("SELECT pg_advisory_unlock(hashtext('return-safeguard-migrations'))");
-      await runner.release();
-    }
+    // When two processes start together, the second waits here and then finds nothing to do.
+    await client.query("SELECT pg_advisory_lock(hashtext('return-safeguard-migrations'))");
+    await client.query('BEGIN');
+    const applied = await upgrade(client, schema);
+    await client.query('COMMIT');
+    return applied;
   } finally {
-    await source.destroy();
+    await client.end(); // Rolls back an unfinished transaction and releases the lock.
   }
 }
 
@@ -41,28 +100,14 @@ class MigrateConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly MIGRATION_DATABASE_URL!: string;
 }
 
-/** What a service's `migrate.js` does: migrates the database that the environment names, and prints what was applied. */
-export async function migrateService(service: string, migrations: readonly MigrationClass[]): Promise<void> {
-  const applied = await runMigrations(loadConfig(MigrateConfig).MIGRATION_DATABASE_URL, migrations);
-  process.stdout.write(`${service}: ${applied.length === 0 ? 'up to date' : applied.join(', ')}\n`);
-}
-
-/** Undoes every migration, newest first: tests prove that each can be taken back. */
-export async function revertAllMigrations(url: string, migrations: readonly MigrationClass[]): Promise<void> {
-  const source = await sourceOf(url, migrations).initialize();
+/** A service's `migrate.js`: migrates the database that the environment names, and prints what was applied. */
+export async function migrateService(service: string, schema: Schema): Promise<void> {
+  const { MIGRATION_DATABASE_URL: url } = loadConfig(MigrateConfig);
   try {
-    for (let remaining = migrations.length; remaining > 0; remaining -= 1) await source.undoLastMigration({ transaction: 'each' });
-  } finally {
-    await source.destroy();
+    const applied = await migrate(url, schema);
+    process.stdout.write(`${service}: ${applied.length === 0 ? 'up to date' : applied.join(', ')}\n`);
+  } catch (error) {
+    process.stderr.write(`${service}: ${(error as Error).message}\n`);
+    process.exitCode = 1;
   }
 }
-
-/** In the latest definition of a function, whoever wrote it: its settings and all else that changed since stay. Fails where the text is not there. */
-export const inFunction = (name: string, before: string, after: string): string => `
-DO $change$
-DECLARE
-  definition CONSTANT text := pg_get_functiondef('${name}'::regproc);
-BEGIN
-  IF position($text$${before}$text$ IN definition) = 0 THEN RAISE EXCEPTION '${name} has changed'; END IF;
-  EXECUTE replace(definition, $text$${before}$text$, $text$${after}$text$);
-END $change$;`;

@@ -1,9 +1,8 @@
-import { testDatabase } from '@safeguard/testing';
+import { testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { Test } from '@nestjs/testing';
 import { DataSource } from 'typeorm';
-import type { QueryRunner } from 'typeorm';
-import { runMigrations } from './migrations.js';
+import { migrate } from './migrations.js';
 import { PersistenceModule } from './persistence.module.js';
 import { AS_SERVICES_CONNECT } from './preparing-client.js';
 
@@ -12,7 +11,7 @@ let dataSource: DataSource;
 let close: () => Promise<void>;
 
 beforeAll(async () => {
-  database = await testDatabase('notification', []);
+  database = await testDatabase('notification', testSchema(''));
   const module = await Test.createTestingModule({
     imports: [PersistenceModule.forRoot({ url: database.url('notification_owner'), entities: [], poolSize: 1 })],
   }).compile();
@@ -61,14 +60,12 @@ test('services and migrations count and write days in UTC and ISO 8601, even whe
   const text = `SELECT at::date::text AS day, at + interval '1 day' AS next FROM (SELECT timestamptz '2026-03-08T01:00Z' AS at) t`;
   const service = await new DataSource({ type: 'postgres', url: url.href, extra: AS_SERVICES_CONNECT }).initialize();
   const read: unknown[] = [await service.query(text)];
+  await migrate(url.href, {
+    ...testSchema(''),
+    dataMigrations: [...testSchema('').dataMigrations, { name: 'migrations/days.data.sql', sql: `CREATE TABLE days AS ${text}` }],
+  });
+  read.push(await service.query('SELECT * FROM days'));
   await service.destroy();
-  class Reads1780500000300 {
-    async up(db: QueryRunner): Promise<void> {
-      read.push(await db.query(text));
-    }
-    down = (): Promise<void> => Promise.resolve();
-  }
-  await runMigrations(url.href, [Reads1780500000300]);
   const inUtc = [{ day: '2026-03-08', next: new Date('2026-03-09T01:00Z') }];
   expect(read).toEqual([inUtc, inUtc]);
 });

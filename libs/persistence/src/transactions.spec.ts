@@ -1,23 +1,18 @@
+import { AUDIT_SQL } from '@safeguard/audit';
 import { problemOf } from '@safeguard/platform';
-import { testDatabase, until } from '@safeguard/testing';
+import { testDatabase, testSchema, until } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { SYSTEM } from './access-context.js';
-import { AUDIT_TABLE_SQL, recordAudit } from './audit-entry.js';
-import { revertAllMigrations, runMigrations } from './migrations.js';
+import { recordAudit } from './audit-entry.js';
 import { afterCommit, asSystem, changeOne, sqlStateOf, Transactions } from './transactions.js';
 import type { Tx } from './transactions.js';
 
-class Counters1700000000000 implements MigrationInterface {
-  async up(db: QueryRunner): Promise<void> {
-    await db.query(`CREATE TABLE counter (name text PRIMARY KEY, value int NOT NULL CHECK (value < 100)); ${AUDIT_TABLE_SQL}`);
-    await db.query('GRANT SELECT, INSERT, UPDATE ON counter TO notification_app; GRANT INSERT ON audit_entry TO notification_app');
-  }
-  async down(db: QueryRunner): Promise<void> {
-    await db.query('DROP TABLE counter, audit_entry');
-  }
-}
+const COUNTERS = testSchema(
+  `CREATE TABLE counter (name text PRIMARY KEY, value int NOT NULL CHECK (value < 100));
+   GRANT SELECT, INSERT, UPDATE ON counter TO notification_app; GRANT INSERT ON audit_entry TO notification_app`,
+  AUDIT_SQL,
+);
 
 const OLGA = { organisation: "authority-o'north", userId: 'issuer|olga', roles: ['officer', 'senior-officer'] };
 
@@ -29,7 +24,7 @@ describe('Transactions', () => {
     (await dataSource.query<{ value: number }[]>('SELECT value FROM counter WHERE name = $1', [name]))[0]?.value;
 
   beforeAll(async () => {
-    database = await testDatabase('notification', [Counters1700000000000]);
+    database = await testDatabase('notification', COUNTERS);
     dataSource = await new DataSource({ type: 'postgres', url: database.url('notification_app'), poolSize: 4 }).initialize();
     transactions = new Transactions(dataSource);
   });
@@ -192,17 +187,5 @@ describe('Transactions', () => {
       subject: 'a-case',
       detail: { outcome: 'refused' },
     });
-  });
-
-  test('migrations run once, also when two start together, and can be taken back', async () => {
-    const fresh = await testDatabase('notification', []);
-    try {
-      const applied = await Promise.all([1, 2].map(() => runMigrations(fresh.ownerUrl, [Counters1700000000000])));
-      expect(applied.flat()).toEqual(['Counters1700000000000']);
-      await revertAllMigrations(fresh.ownerUrl, [Counters1700000000000]);
-      expect(await runMigrations(fresh.ownerUrl, [Counters1700000000000])).toHaveLength(1);
-    } finally {
-      await fresh.drop();
-    }
   });
 });

@@ -1,7 +1,7 @@
 import { Test } from '@nestjs/testing';
 import type { TestingModule } from '@nestjs/testing';
 import { isUnavailable } from '@safeguard/platform';
-import { proxyTo, testDatabase } from '@safeguard/testing';
+import { proxyTo, testDatabase, testSchema } from '@safeguard/testing';
 import type { Proxy, TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
 import { SYSTEM } from './access-context.js';
@@ -13,7 +13,7 @@ let module: TestingModule;
 let network: Proxy;
 
 beforeAll(async () => {
-  database = await testDatabase('notification', []);
+  database = await testDatabase('notification', testSchema(''));
   const server = new URL(database.ownerUrl);
   server.port ||= '5432';
   network = await proxyTo(server.href);

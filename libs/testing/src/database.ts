@@ -1,6 +1,6 @@
-import { createHash, randomBytes } from 'node:crypto';
-import { runMigrations } from '@safeguard/persistence';
-import type { MigrationClass } from '@safeguard/persistence';
+import { randomBytes } from 'node:crypto';
+import { digestOf, migrate, readSchema } from '@safeguard/persistence';
+import type { Schema } from '@safeguard/persistence';
 import pg from 'pg';
 
 /** Database roles of the mesh; the first of each list owns the tables. */
@@ -64,20 +64,15 @@ async function ensureRoles(client: pg.Client, service: DatabaseService): Promise
   }
 }
 
-/** Everything the migrations would run: constants they import included, unlike their own source text. */
-async function statementsOf(migrations: readonly MigrationClass[]): Promise<string> {
-  const statements: string[] = [];
-  const recorder = { query: (sql: string) => Promise.resolve(void statements.push(sql)) };
-  for (const migration of migrations) await new migration().up(recorder as never);
-  return statements.join('\n');
+/** A schema for testing a library: the SQL of those libraries, and then `sql`. */
+export function testSchema(sql: string, ...libraries: readonly URL[]): Schema {
+  const schema = readSchema({ folder: new URL('./', import.meta.url), libraries, roles: [] });
+  return { ...schema, dataMigrations: [...schema.dataMigrations, { name: 'migrations/test.data.sql', sql }] };
 }
 
-/** The migrated template all databases of a service are copied from; its name changes with the migrations. */
-async function ensureTemplate(service: DatabaseService, migrations: readonly MigrationClass[]): Promise<string> {
-  const digest = createHash('sha256')
-    .update(await statementsOf(migrations))
-    .digest('hex')
-    .slice(0, 10);
+/** The migrated template all databases of a service are copied from; its name changes with the schema. */
+async function ensureTemplate(service: DatabaseService, schema: Schema): Promise<string> {
+  const digest = digestOf([...schema.baseline, ...schema.tableMigrations, ...schema.objects, ...schema.dataMigrations]);
   const template = `template_${service.replaceAll('-', '_')}_${digest}`;
   const [owner] = DATABASE_ROLES[service];
   await asSuperuser(async (client) => {
@@ -89,15 +84,15 @@ async function ensureTemplate(service: DatabaseService, migrations: readonly Mig
     const raw = `${template}_raw`;
     await client.query(`DROP DATABASE IF EXISTS ${raw} WITH (FORCE)`);
     await client.query(`CREATE DATABASE ${raw} OWNER ${owner}`);
-    await runMigrations(at(raw, owner), migrations);
+    await migrate(at(raw, owner), schema);
     await client.query(`ALTER DATABASE ${raw} RENAME TO ${template}`);
   });
   return template;
 }
 
 /** A database of its own for one test file, copied from the migrated template in under a tenth of a second. */
-export async function testDatabase(service: DatabaseService, migrations: readonly MigrationClass[]): Promise<TestDatabase> {
-  const template = await ensureTemplate(service, migrations);
+export async function testDatabase(service: DatabaseService, schema: Schema): Promise<TestDatabase> {
+  const template = await ensureTemplate(service, schema);
   const database = `t_${service.replaceAll('-', '_')}_${randomBytes(6).toString('hex')}`;
   const [owner] = DATABASE_ROLES[service];
   await asSuperuser(async (client) => {

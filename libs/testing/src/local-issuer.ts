@@ -31,8 +31,8 @@ export async function testSignInIssuer(
   // Loaded when it is used: most tests sign nobody in.
   const { IssuerConfig } = await import('../../../apps/issuer/src/issuer.config.js');
   const { issuerOptions } = await import('../../../apps/issuer/src/issuer.service-options.js');
-  const { MIGRATIONS } = await import('../../../apps/issuer/src/migrations/index.js');
-  const database = await testDatabase('issuer', MIGRATIONS);
+  const { SCHEMA } = await import('../../../apps/issuer/src/database/index.js');
+  const database = await testDatabase('issuer', SCHEMA);
   const folder = await mkdtemp(join(tmpdir(), 'safeguard-issuer-'));
   await writeFile(join(folder, 'issuer.key'), `${randomBytes(32).toString('base64')}\n`, { mode: 0o600 });
   const port = await claimPort();

@@ -10,17 +10,14 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
 import pg from 'pg';
 import request from 'supertest';
-import type { QueryRunner } from 'typeorm';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
-import { LoweringsAgreedAnew1781600100100 } from '../migrations/1781600100100-lowerings-agreed-anew.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import { evidenceOf } from '../review/case-readings.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
-import { ProfileChangeService } from './profile-change.service.js';
 import { readProfile } from './profile.js';
 import type { RegionNote } from './profile.js';
 import { ProfileService } from './profile.service.js';
@@ -209,7 +206,7 @@ describe('over HTTP', () => {
   const clock = new AdjustableClock('2026-02-01T00:00:00Z');
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', SCHEMA), testVhost(), testIssuer()]);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),
       AMQP_URL: vhost.url,
@@ -713,35 +710,6 @@ describe('over HTTP', () => {
     const confirm = await lowering(region);
     await postFor(region, 'region-notes', { ...invented, region: warned, outcome: 'adverse' });
     expect(await confirm()).toMatchObject(answer);
-  });
-
-  test('after the upgrade a running lowering to high waits for a second analyst, and the place has become worse', async () => {
-    const confirm = await lowering('PH-ALB');
-    await confirm();
-    const read = async () => {
-      const { dimensions, worseAt } = await reading('PH', 'PH-ALB');
-      return { level: dimensions['D1'], worseAt };
-    };
-    const before = await read();
-    const owner = new pg.Pool({ connectionString: database.ownerUrl });
-    // The database has a clock of its own.
-    const upgradeOn = async (day: string) => {
-      const db = { query: (sql: string) => owner.query(sql.replace('now()', `'${day}T12:00Z'::timestamptz`)) };
-      await new LoweringsAgreedAnew1781600100100().up(db as unknown as QueryRunner);
-      const { rows } = await owner.query(
-        `SELECT country FROM country_profile WHERE may_hold_unconfirmed AND country IN ('CO', 'PH', 'PY') ORDER BY 1`,
-      );
-      return rows.map(({ country }) => country);
-    };
-    const marked = [await upgradeOn('2026-03-02'), await upgradeOn('2026-03-01')];
-    await owner.end();
-    expect(marked).toEqual([['PY'], ['PH', 'PY']]);
-    clock.advance({ minutes: 1 });
-    await app.get(ProfileChangeService).dropUnconfirmed();
-    const after = await read();
-    expect([before.level, after.level, after.worseAt === before.worseAt]).toEqual(['high', 'extreme', false]);
-    await confirm();
-    expect(await read()).toEqual({ ...after, level: 'high' });
   });
 
   async function idle(region: string): Promise<boolean[]> {

@@ -12,11 +12,7 @@ import type { LeftOfCase } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { until } from '@safeguard/testing';
-import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
-import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
-import { CountryNamedLater1781700800000 } from '../migrations/1781700800000-country-named-later.js';
-import { CountryNamedBy1781900300001 } from '../migrations/1781900300001-country-named-by.js';
 import { ReplayService } from '../review/replay.service.js';
 import { StandingService } from '../review/standing.service.js';
 import { StoredReviewService } from '../review/stored-review.service.js';
@@ -256,18 +252,6 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
     const back = messageOf(ReturnReopened, { caseRef, ...when, authority: 'authority-north', destinationCountry: null, at });
     for (const message of [left(caseRef, null, '05-01', 3, true), concern(caseRef), named(caseRef, country, 2), back]) await heard(message);
     expect(await marks(country)).toEqual(expected);
-  });
-
-  test('is left by somebody who departed before the upgrade', async () => {
-    const [caseRef, migration] = [randomUUID(), new IncidentMarks1780100000000()];
-    await heard(left(caseRef, 'AM'));
-    const db = { query: (sql: string) => service.rows(sql) } as QueryRunner;
-    await migration.down(db);
-    await migration.up(db);
-    await new CountryNamedLater1781700800000().up(db);
-    await new CountryNamedBy1781900300001().up(db);
-    await heard(concern(caseRef));
-    expect(await marks('AM')).toEqual(FEW);
   });
 
   test('goes with the erasure, and does not come again', async () => {

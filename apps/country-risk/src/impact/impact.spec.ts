@@ -25,7 +25,7 @@ import request from 'supertest';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
 import { ProfileService } from '../country/profile.service.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import { ReviewService } from '../review/review.service.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { describeDifference, diffRulebooks } from '../rulebook/diff-rulebooks.js';
@@ -96,7 +96,7 @@ describe('impact', () => {
   const refs: string[] = [];
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', SCHEMA), testVhost(), testIssuer()]);
     const clock = new AdjustableClock(`${TODAY}T09:00:00Z`);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),

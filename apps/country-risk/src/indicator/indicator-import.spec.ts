@@ -10,7 +10,7 @@ import writeXlsxFile from 'write-excel-file/node';
 import { MAIN, sheets, workbook } from '../../test/inform-sheets.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import type { Cell } from './source/workbook.loader.js';
 
 const XLSX_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
@@ -24,7 +24,7 @@ describe('over HTTP', () => {
   let db: pg.Client;
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', SCHEMA), testVhost(), testIssuer()]);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),
       AUDIT_KEY_FILE: testAuditKeyFile(),

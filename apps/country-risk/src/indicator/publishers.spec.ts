@@ -10,7 +10,7 @@ import { damagesOf } from '../../test/damages.js';
 import { csvOf, SAMPLE_TABLES } from '../../test/sample-files.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 
 const item = (event: number, country: string, level: string): string =>
   `<item><title>${level} alert</title><gdacs:iscurrent>true</gdacs:iscurrent><gdacs:fromdate>Sun, 25 Jan 2026 12:00:00 GMT</gdacs:fromdate><gdacs:eventtype>FL</gdacs:eventtype><gdacs:alertlevel>${level}</gdacs:alertlevel><gdacs:eventid>${String(event)}</gdacs:eventid><gdacs:iso3></gdacs:iso3><gdacs:country>${country}</gdacs:country></item>`;
@@ -30,7 +30,7 @@ describe('imports of publishers', () => {
   const clock = new AdjustableClock('2026-02-01T00:00:00Z');
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', SCHEMA), testVhost(), testIssuer()]);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),
       AUDIT_KEY_FILE: testAuditKeyFile(),

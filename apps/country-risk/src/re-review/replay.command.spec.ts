@@ -1,12 +1,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { SYSTEM, Transactions } from '@safeguard/persistence';
-import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
-import { ProfileChangeService } from '../country/profile-change.service.js';
-import { SparedOnceTwoAgree1779100000100 } from '../migrations/1779100000100-spared-once-two-agree.js';
-import { UnconfirmedOnce1779200000200 } from '../migrations/1779200000200-unconfirmed-once.js';
 
 const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
 const run = promisify(execFile);
@@ -28,39 +23,6 @@ async function replay(env: Record<string, string>, [program = '', ...before] = B
   const { stdout, code } = ended as { stdout: string; code?: number };
   return { code: code ?? 0, out: stdout };
 }
-
-// First, so that its reviews are among those that are replayed.
-test('with the upgrade to two analysts, a return that one had freed is held again', async () => {
-  const said = { region: 'AM-ER', source: 'invented' };
-  await service.enter('/api/country-events', { ...said, country: 'AM', flag: 'crisisEvent', value: 'yes', from: TODAY });
-  await service.enter('/api/country-events', { ...said, country: 'AM', flag: 'regionAffected', value: 'no', from: TODAY });
-  await service.enter('/api/countries/AM/region-notes', {
-    ...said,
-    outcome: 'favourable',
-    dated: TODAY,
-    summary: 'Invented for this test.',
-  });
-  // A version in which both count; going down forgets who agreed.
-  await service.app.get(Transactions).run(SYSTEM, (tx) =>
-    service.app.get(ProfileChangeService).change(tx, ['AM'], { cause: 'note', by: SYSTEM }, async () => {
-      for (const table of ['flag_entry', 'region_note']) await tx.query(`UPDATE ${table} SET confirmed_by = 'another'`);
-    }),
-  );
-  const [freed] = await service.submit([onRecord({ destinationCountry: 'AM', destinationRegion: 'AM-ER' })]);
-  expect(freed!.safeguards.find(({ code }) => code === 'SG-11')?.status).toBe('satisfied');
-  await service.app.close();
-  const migrations = [new SparedOnceTwoAgree1779100000100(), new UnconfirmedOnce1779200000200()];
-  const db = { query: (sql: string) => service.rows(sql) } as QueryRunner;
-  for (const migration of migrations.toReversed()) await migration.down(db);
-  for (const migration of migrations) await migration.up(db);
-  await service.run();
-  const held = await service.reviewOf(freed!.caseRef, ({ version }) => version > 1);
-  expect(held.safeguards.find(({ code }) => code === 'SG-11')?.status).toBe('open');
-  // Once: a later start that made the profile anew would find this.
-  await service.rows(`UPDATE flag_entry SET source = 'another' WHERE country = 'AM'`);
-  await service.app.get(ProfileChangeService).dropUnconfirmed();
-  expect(await service.rows(`SELECT country FROM profile_version WHERE cause = 'unconfirmed'`)).toEqual([{ country: 'AM' }]);
-});
 
 test('every stored review replays to the same bytes from another process, in other time zones and other locales', async () => {
   const facts = (index: number) => ({

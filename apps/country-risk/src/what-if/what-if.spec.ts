@@ -20,7 +20,7 @@ import pg from 'pg';
 import request from 'supertest';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { DERIVED, TODAY } from '../../test/running-service.js';
@@ -33,7 +33,7 @@ describe('asking the rulebook', () => {
   let db: pg.Client;
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', SCHEMA), testVhost(), testIssuer()]);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),
       AUDIT_KEY_FILE: testAuditKeyFile(),

@@ -1,27 +1,21 @@
 import { accountMark, AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import { Module } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { MESSAGING_TABLES_DROP_SQL, MESSAGING_TABLES_SQL, MessagingModule, Outbox } from '@safeguard/messaging';
+import { MESSAGING_SQL, MessagingModule, Outbox } from '@safeguard/messaging';
 import { PersistenceModule, SYSTEM, Transactions } from '@safeguard/persistence';
 import { createService, loadConfig, newId } from '@safeguard/platform';
-import { testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
+import { testDatabase, testSchema, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import type { DemoUserName } from '@safeguard/identity';
 import { get } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { DataSource } from 'typeorm';
-import type { QueryRunner } from 'typeorm';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { sessionStore } from '../../test/session-store.js';
 import type { SessionStore } from '../../test/session-store.js';
 import { GatewayConfig } from '../gateway.config.js';
 import { gatewayOptions } from '../gateway.service-options.js';
-
-class Tables1700000000000 {
-  up = (db: QueryRunner): Promise<unknown> => db.query(MESSAGING_TABLES_SQL);
-  down = (db: QueryRunner): Promise<unknown> => db.query(MESSAGING_TABLES_DROP_SQL);
-}
 
 /** Reads a stream as it comes. */
 class Watcher {
@@ -91,11 +85,7 @@ describe('live streams', () => {
 
   beforeAll(async () => {
     sessions = await sessionStore();
-    [issuer, vhost, database] = await Promise.all([
-      testIssuer(),
-      testVhost(),
-      testDatabase('notification', [Tables1700000000000 as never]),
-    ]);
+    [issuer, vhost, database] = await Promise.all([testIssuer(), testVhost(), testDatabase('notification', testSchema('', MESSAGING_SQL))]);
     @Module({
       imports: [
         PersistenceModule.forRoot({ url: database.ownerUrl, entities: [] }),

@@ -15,8 +15,6 @@ import { act, addAssessment, addRequest, addReview, becomes, dayFromNow, insertA
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
-import { LinksJudgeConflicts1781900200100 } from '../migrations/1781900200100-links-judge-conflicts.js';
-import { BarredBeforeTheLink1782200000000 } from '../migrations/1782200000000-barred-before-the-link.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -218,20 +216,6 @@ describe('one pair of eyes', () => {
       await one.query(LINK, [[await account('omar.officer')]]);
       await Promise.all([other.query(LINK, [[ASSESSOR]]), untilWaitingForLock(intake.outside).then(() => one.query('COMMIT'))]);
       expect(await intake.stateOf(file)).toBe('suspended');
-    });
-
-    test('the upgrade suspends what an assessor re-confirmed whose accounts were linked before', async () => {
-      const [file, owner, migration] = [await assessed(), await intake.connectionOfOwner(), new LinksJudgeConflicts1781900200100()];
-      await approveAndSuspend(file);
-      await intake.act('omar.officer', file, 'reconfirmation', SECOND);
-      const later = new BarredBeforeTheLink1782200000000();
-      for (const each of [later, migration]) await each.down(owner as never);
-      await link(await account('omar.officer'), ASSESSOR);
-      const before = await intake.stateOf(file);
-      await migration.up(owner as never);
-      const after = await intake.stateOf(file);
-      await later.up(owner as never);
-      expect([before, after]).toEqual(['approved', 'suspended']);
     });
 
     /** Each answers the account that did it. */

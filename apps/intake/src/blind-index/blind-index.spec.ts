@@ -12,9 +12,6 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { IntakeConfig } from '../intake.config.js';
 import { intakeOptions } from '../intake.service-options.js';
 import { KeyStore } from '../key-store/key-store.service.js';
-import { JoinedNames1776200000100 } from '../migrations/1776200000100-joined-names.js';
-import { NamesAsInPassports1777200000100 } from '../migrations/1777200000100-names-as-in-passports.js';
-import { NamesInOtherSpellings1778300000200 } from '../migrations/1778300000200-names-in-other-spellings.js';
 import { BlindIndexService } from './blind-index.service.js';
 
 let intake: ActingIntake;
@@ -28,8 +25,13 @@ const register = async (identity: object): Promise<CaseFile & { warnings?: strin
   (await intake.post('olga.officer', '/api/returns', { persons: [{ identity }] })).body;
 const rows = async (sql: string): Promise<unknown[]> => (await intake.outside.query(sql)).rows as unknown[];
 const tokens = () => rows('SELECT * FROM person_token ORDER BY token, person_ref');
-const caughtUp = () =>
-  until(async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0);
+/** Queues everybody for indexing, as a data migration does when the way of comparing names changes. */
+const reindexed = async () => {
+  await rows('INSERT INTO person_to_index SELECT person_ref FROM person_identity ON CONFLICT DO NOTHING');
+  await until(
+    async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0,
+  );
+};
 const found = async (q: string): Promise<string[]> => {
   const { body } = await intake.post('olga.officer', '/api/returns/search', { q, purpose: 'support' });
   return (body.items as CaseFile[]).map(({ caseRef }) => caseRef);
@@ -101,10 +103,7 @@ test('a name that is joined on one file and split on another halts the later one
   expect(joined.warnings).toBeUndefined();
   const before = await tokens();
 
-  const [upgrade, db] = [new JoinedNames1776200000100(), intake.outside as never];
-  await upgrade.down(db);
-  await upgrade.up(db);
-  await caughtUp();
+  await reindexed();
   const { relatedFiles } = (await intake.get('sara.senior', `/api/returns/${joined.caseRef}`)).body;
   expect(relatedFiles).toEqual([expect.objectContaining({ caseRef: split.caseRef, outcome: 'refused', named: false })]);
   expect(await rows(`SELECT cause FROM stop JOIN planned_return USING (return_id) WHERE case_ref = '${joined.caseRef}'`)).toEqual([
@@ -124,8 +123,7 @@ test('who was on file in Cyrillic before the upgrade is known by the spelling of
     .searchTokens(called('Olga Kuznecova'))
     .map(({ token }) => token);
   await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1 AND token <> ALL ($2)', [persons[0]?.personRef, asBefore]);
-  await new NamesAsInPassports1777200000100().up(intake.outside as never);
-  await caughtUp();
+  await reindexed();
   expect((await register(called('Olha Kuznetsova'))).warnings).toEqual(['same-person']);
 });
 
@@ -133,8 +131,7 @@ test('who was on file before the upgrade is known after it by a name in Tifinagh
   const called = (full: string) => ({ names: [{ full }], birthDate: '1986-07-08' });
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olga Ivanova'])
     await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1', [(await register(called(full))).persons[0]?.personRef]);
-  await new NamesInOtherSpellings1778300000200().up(intake.outside as never);
-  await caughtUp();
+  await reindexed();
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olha Iwanowa']) expect((await register(called(full))).warnings).toEqual(['same-person']);
 });
 

@@ -8,7 +8,7 @@ import type pg from 'pg';
 import { DataSource } from 'typeorm';
 import { act, addReview, becomes, Connections, givenCase, revise, SARA, SELIM } from '../../test/case-file.js';
 import { TWELVE } from '../../test/standing.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import { loadCaseStandings } from '../planned-return/case-standing.queries.js';
 import type { ReviewedSafeguards } from '../risk-review/reviewed-safeguards.js';
 import { clearance, codesOf } from './clearance.js';
@@ -20,7 +20,7 @@ let projections: pg.Client;
 let source: DataSource;
 
 beforeAll(async () => {
-  database = await testDatabase('intake', MIGRATIONS);
+  database = await testDatabase('intake', SCHEMA);
   connections = new Connections(database);
   [acts, projections] = await Promise.all([connections.open('intake_acts'), connections.open('intake_projections')]);
   source = await new DataSource({ type: 'postgres', url: database.url('intake_projections'), entities: [] }).initialize();

@@ -8,9 +8,6 @@ import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../test/acting-intake
 import { act, addPerson, addRequest, addReview, approve, becomes, DIGEST, OLGA, OMAR, SARA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
-import { RefusalNotShed1781300100000 } from '../migrations/1781300100000-refusal-not-shed.js';
-import { RefusalTakenBack1781400100000 } from '../migrations/1781400100000-refusal-taken-back.js';
-import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -646,52 +643,6 @@ describe('a no is not shed', () => {
     await intake.act('olga.officer', file, 'decision', { ...APPROVE, answers: [{ code: 'question', text: REASONS }] });
     if (isSigned) await intake.act('sara.senior', file, 'second-approval', SECOND);
     expect((await read(await registeredAgain(file, 1))).halts).toEqual(halts);
-  });
-
-  /** Suspended, and in the worklist as to be confirmed again, which is how the version before had it. */
-  async function leftToReconfirm(file: CaseFile, given: { revision?: number; attempt?: number }): Promise<void> {
-    const approvalId = await approve(intake.acts, file, [OMAR], given);
-    await intake.outside.query(`
-      INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ('${file.returnId}', '${approvalId}', '{T-16}', now());
-      UPDATE planned_return SET state = 'suspended', turn_about = 'reconfirmation', next_change_at = NULL WHERE return_id = '${file.returnId}'`);
-  }
-  const listedToDecide = (file: CaseFile) =>
-    until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
-
-  test('by having been taken back before the upgrade', async () => {
-    const [owner, migrations] = [
-      await intake.connectionOfOwner(),
-      [new RefusalTakenBack1781400100000(), new StandingInParts1781900400000()],
-    ];
-    const given = async () => takenBack(await intake.given());
-    const [alone, byTwo, suspended] = [await given(), await given(), await given()];
-    for (const each of migrations.toReversed()) await each.down(owner as never);
-    await approve(intake.acts, alone, [SARA], { attempt: 2 });
-    await approve(intake.acts, byTwo, [OMAR, SARA], { attempt: 2 });
-    await leftToReconfirm(suspended, { attempt: 2 });
-    for (const each of migrations) await each.up(owner as never);
-    expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
-    await listedToDecide(suspended);
-  });
-
-  test('by having been shed before the upgrade', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new RefusalNotShed1781300100000()];
-    const given = async () => reopened(await intake.given());
-    const [alone, byTwo, proposed, suspended] = [await given(), await given(), await given(), await given()];
-    await propose(proposed);
-    const migrations = [migration, new RefusalTakenBack1781400100000(), new StandingInParts1781900400000()];
-    for (const each of migrations.toReversed()) await each.down(owner as never);
-    await leftToReconfirm(suspended, REVISED);
-    const next = await registeredAgain(proposed, 2);
-    expect((await read(next)).halts).toEqual([]);
-    await approve(intake.acts, alone, [OMAR], REVISED);
-    await approve(intake.acts, byTwo, [OMAR, SARA], REVISED);
-    for (const each of migrations) await each.up(owner as never);
-    await listedToDecide(suspended);
-    expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
-    expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });
-    expect((await read(next)).halts).toEqual(['same-person']);
-    expect((await read(await registeredAgain(alone, 2))).halts).toEqual(['same-person']);
   });
 });
 

@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPerson, approve, becomes, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { FindingTakenBack1770900000200 } from '../migrations/1770900000200-finding-taken-back.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -103,17 +102,4 @@ test('a finding about somebody else has freed no companion', async () => {
 
 test('who took back a favourable paper has freed nothing', async () => {
   expect(await decide('sara.senior', await takenBack('favourable'))).toMatchObject({ state: 'approved' });
-});
-
-test('an upgrade suspends what was approved by whoever took the finding back', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migration = new FindingTakenBack1770900000200();
-  await migration.down(owner as never);
-  const [alone, byAnother] = [await takenBack('adverse', OLGA), await takenBack('adverse')];
-  for (const file of [alone, byAnother]) await approve(intake.acts, file);
-  await migration.up(owner as never);
-  const { rows } = await intake.outside.query('SELECT return_id, causes FROM approval_suspension WHERE return_id = ANY ($1)', [
-    [alone.returnId, byAnother.returnId],
-  ]);
-  expect(rows).toEqual([{ return_id: alone.returnId, causes: ['G-01'] }]);
 });

@@ -5,11 +5,6 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { ErasureService } from '../erasure/erasure.service.js';
-import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
-import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
-import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
-import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -231,15 +226,6 @@ test('a check of the day of the refusal that came with the registration may have
   expect(await guarded(await submittedWithCheck(1))).not.toContain('admission-anew');
 });
 
-test('an upgrade suspends what was approved on such a check', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new CheckedBeforeTheRefusal1772000000010()];
-  await migration.down(owner as never);
-  const file = await submittedWithCheck(0);
-  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
-  await migration.up(owner as never);
-  expect(await intake.stateOf(file)).toBe('suspended');
-});
-
 test('a new file to another country needs the look alone', async () => {
   const file = await registeredAnew();
   await moved(file, 2, 'GH');
@@ -393,38 +379,4 @@ test.each([
   await moved(file, revision + 1, first);
   await moved(file, revision + 2, 'NG');
   expect((await guarded(file)).includes('admission-anew')).toBe(isAsked);
-});
-
-/** Does `work` in the schema of the time when a refused entry disproved nothing, and upgrades. */
-async function beforeTheUpgrade<T>(work: () => Promise<T>): Promise<T> {
-  const owner = (await intake.connectionOfOwner()) as never;
-  // The later one changes the same lines.
-  const migrations = [
-    new AdmittedAnew1770900000100(),
-    new FailedLookStands1776300000000(),
-    new StandingReadOnce1781200000000(),
-    new StandingInParts1781900400000(),
-  ];
-  for (const migration of migrations.toReversed()) await migration.down(owner);
-  const done = await work();
-  for (const migration of migrations) await migration.up(owner);
-  return done;
-}
-
-test('an upgrade suspends a new file that was approved on the look', async () => {
-  const file = await beforeTheUpgrade(async () => {
-    const anew = await registeredAnew();
-    expect((await intake.act('sara.senior', anew, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
-    return anew;
-  });
-  expect(await intake.stateOf(file)).toBe('suspended');
-});
-
-test('an upgrade suspends what was confirmed again on the old check', async () => {
-  const { file, other } = await beforeTheUpgrade(async () => {
-    const files = { file: await refusedEntry(await approved()), other: await approved() };
-    expect(await reconfirm(files.file)).toMatchObject({ state: 'approved' });
-    return files;
-  });
-  expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
 });

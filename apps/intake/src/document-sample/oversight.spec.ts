@@ -15,7 +15,6 @@ import { pdf } from '../../test/file-services.js';
 import { FileStore } from '../evidence-file/file-store.js';
 import { FileUpkeep } from '../evidence-file/file-upkeep.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
-import { SafeguardsOfAFew1774000000200 } from '../migrations/1774000000200-safeguards-of-a-few.js';
 import { quartersOver } from '../statistics/quarter.js';
 import { countQuarter } from '../statistics/statistics.queries.js';
 import { StatisticsService } from '../statistics/statistics.service.js';
@@ -315,14 +314,6 @@ test('figures of a quarter are counted once when it is over, and small ones are 
   expect(body.items[0]).toMatchObject({ reviewed: null, safeguards: [], decided: { total: null } });
   expect(body.items[0].decided.parts).toContainEqual({ code: 'week', count: null });
   expect((await intake.get('olga.officer', '/api/statistics/intake')).status).toBe(403);
-
-  // An upgrade takes them out of the quarters that were counted before, and leaves those of many.
-  const safeguards = [{ code: 'SG-29', count: null, rate: null }];
-  const [ofFew, ofMany] = [null, 30].map((reviewed) => ({ registered: 40, reviewed, safeguards }));
-  await intake.outside.query(`INSERT INTO quarter_figures VALUES ('2020-Q1', $1, now()), ('2020-Q2', $2, now())`, [ofFew, ofMany]);
-  await new SafeguardsOfAFew1774000000200().up((await intake.connectionOfOwner()) as never);
-  const { rows } = await intake.outside.query(`SELECT figures FROM quarter_figures WHERE quarter LIKE '2020%' ORDER BY quarter`);
-  expect(rows).toEqual([{ figures: { ...ofFew, safeguards: [] } }, { figures: ofMany }]);
 });
 
 test('the data protection officer sees who opened an identity of the own authority, and why', async () => {

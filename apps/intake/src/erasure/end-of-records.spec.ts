@@ -9,8 +9,6 @@ import { act, becomes, dayFromNow, OLGA, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage, lapseMessage, received, renewalMessage, requestMessage, reviewMessage } from '../../test/running-intake.js';
 import { ArrivalService } from '../arrival/arrival.service.js';
-import { NoWayToTheErased1773000000401 } from '../migrations/1773000000401-no-way-to-the-erased.js';
-import { IssuerGoesWithTheFile1781600300000 } from '../migrations/1781600300000-issuer-goes-with-the-file.js';
 import { RiskReviewService } from '../risk-review/risk-review.service.js';
 import { SupportService } from '../support/support.service.js';
 import { ErasureService } from './erasure.service.js';
@@ -186,7 +184,6 @@ test('what partners say late does not bring back where an erased person was to g
 });
 
 test('nor does it stay who looked after her, what they found, when she was to land and which profile judged her; that harm was reported does', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new NoWayToTheErased1773000000401()];
   const partnerId = randomUUID();
   const said = async ({ caseRef }: CaseFile, version: number): Promise<void> => {
     const at = intake.clock.now();
@@ -215,7 +212,6 @@ test('nor does it stay who looked after her, what they found, when she was to la
     await erased(file);
     return file;
   };
-  await migration.down(owner as never);
   const before = await gone();
   // A removal that becomes known when the erasure has begun opens the case again, and somebody has to meet her at that hour.
   const reopened = await closed(await registered('60-plus'));
@@ -224,7 +220,6 @@ test('nor does it stay who looked after her, what they found, when she was to la
   await intake.outside.query('SELECT erase_contents(erasure_id, NULL, now()) FROM erasure WHERE return_id = $1', [reopened.returnId]);
   await due();
   expect(await newest(reopened)).toMatchObject({ destination_country: null });
-  await migration.up(owner as never);
   const landing = await intake.outside.query('SELECT scheduled_arrival_at AS at FROM departure WHERE return_id = $1', [reopened.returnId]);
   expect(landing.rows).toEqual([{ at: new Date(scheduledArrivalAt) }]);
   const since = await gone();
@@ -264,16 +259,6 @@ test('nor which partner issued her papers: it names the place', async () => {
     [file.returnId],
   );
   expect(rows).toEqual([{ partnerId: null, mark: null }]);
-
-  // An upgrade reaches those who were erased before, and nobody else.
-  const open = await registered('60-plus');
-  await intake.act('olga.officer', open, 'evidence', { ...paper, issuer: { partnerId: randomUUID() } });
-  const [owner, migration] = [await intake.connectionOfOwner(), new IssuerGoesWithTheFile1781600300000()];
-  await migration.down(owner as never);
-  await intake.outside.query(`UPDATE evidence SET issuer_mark = 'left' WHERE return_id = $1`, [file.returnId]);
-  await migration.up(owner as never);
-  const marked = await intake.outside.query('SELECT return_id AS id FROM evidence WHERE issuer_mark IS NOT NULL');
-  expect(marked.rows).toEqual([{ id: open.returnId }]);
   expect(await findingsOn(file)).toEqual([]);
 });
 

@@ -12,14 +12,6 @@ import { keyCommitment } from '../identity-vault/case-keys.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { RestoredKeys } from '../key-store/restored-keys.service.js';
-import { ErasedOneOfAFamily1773100000300 } from '../migrations/1773100000300-erased-one-of-a-family.js';
-import { OutOfTheFamily1780500000500 } from '../migrations/1780500000500-out-of-the-family.js';
-import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
-import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { AsSheLeft1781300500000 } from '../migrations/1781300500000-as-she-left.js';
-import { ChildAfterUntying1781500410000 } from '../migrations/1781500410000-child-after-untying.js';
-import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
-import { EachChildThatStays1782100300100 } from '../migrations/1782100300100-each-child-that-stays.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 import { RetentionClock } from '../key-store/retention-clock.service.js';
@@ -380,7 +372,6 @@ test('her record has the journey that she left on, none that she was taken off, 
 });
 
 test('who was taken off a journey is not on it again when the one who stayed on it is erased', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new ErasedOneOfAFamily1773100000300()];
   const erase = async (file: CaseFile): Promise<void> => {
     await closed(file);
     await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
@@ -393,24 +384,10 @@ test('who was taken off a journey is not on it again when the one who stayed on 
     await erase(files[0]);
     return { file: files[1], journeyId };
   };
-  // They change the same functions.
-  const later = [
-    new OutOfTheFamily1780500000500(),
-    new FewRows1781000000900(),
-    new StandingReadOnce1781200000000(),
-    new AsSheLeft1781300500000(),
-    new ChildAfterUntying1781500410000(),
-    new StandingInParts1781900400000(),
-    new EachChildThatStays1782100300100(),
-  ];
-  for (const each of [migration, ...later].toReversed()) await each.down(owner as never);
-  const before = await takenOff();
-  for (const each of [migration, ...later]) await each.up(owner as never);
-  for (const { file, journeyId } of [before, await takenOff()]) {
-    expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).status).toBe(404);
-    await erase(file);
-    expect((await intake.outside.query('SELECT FROM journey WHERE journey_id = $1', [journeyId])).rowCount).toBe(0);
-  }
+  const { file, journeyId } = await takenOff();
+  expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).status).toBe(404);
+  await erase(file);
+  expect((await intake.outside.query('SELECT FROM journey WHERE journey_id = $1', [journeyId])).rowCount).toBe(0);
 });
 
 test('who waits on a journey is erased with the last person who travels on it', async () => {

@@ -22,7 +22,6 @@ import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { RestoredKeys } from '../key-store/restored-keys.service.js';
-import { CopiesOfReports1774000000300 } from '../migrations/1774000000300-copies-of-reports.js';
 import { CaseVaults } from './case-vaults.service.js';
 import { EvidenceFileService } from './evidence-file.service.js';
 import { newFileKey, sealFile } from './file-seal.js';
@@ -543,21 +542,6 @@ test('a health report goes half a year after arrival, beyond any backup; the res
     await erasures.eraseDue(new Portions());
     expect([ago, await copyOf(late)]).toEqual([ago, status]);
   }
-
-  // One that an older version sealed with the key of the file opens after the upgrade, and goes like the others.
-  const older = await supplied(evidence);
-  const [apart] = await rows('SELECT sealed FROM document_call WHERE document_call_id = $1', [older]);
-  const keys = await vault();
-  const withFile = keys.seal(`copy:${older}`, keys.open(`report:${older}`, apart?.['sealed'] as Buffer));
-  const [owner, migration] = [await intake.connectionOfOwner(), new CopiesOfReports1774000000300()];
-  await migration.down(owner as never);
-  await rows('UPDATE document_call SET sealed = $2 WHERE document_call_id = $1', [older, withFile]);
-  await migration.up(owner as never);
-  expect(await copyOf(older)).toBe(200);
-  await suppliedAgo(older, '7 months');
-  await erasures.planRetention();
-  await erasures.eraseDue(new Portions());
-  expect([await copyOf(older), await copyOf(otherCopy)]).toEqual([404, 200]);
 });
 
 test('a health report is one on every case that it is put on', async () => {

@@ -6,14 +6,14 @@ import { AdjustableClock, testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
 import { TransitServer } from '../../test/transit-server.js';
-import { MIGRATIONS as CASES } from '../migrations/index.js';
+import { SCHEMA as CASES } from '../database/index.js';
 import { KeyHousekeepingService } from './key-housekeeping.service.js';
 import { keyWrapperOf } from './key-store.module.js';
 import { KeyStore } from './key-store.service.js';
 import type { KeyWrapper, PlainKey } from './key-wrapper.js';
 import { LocalWrapper } from './local-wrapper.js';
 import { RetentionClock } from './retention-clock.service.js';
-import { MIGRATIONS } from './migrations/index.js';
+import { SCHEMA } from '../database/keys/index.js';
 
 const line = (): string => randomBytes(32).toString('base64');
 const newKey = (): PlainKey => ({ id: randomUUID(), bytes: randomBytes(64) });
@@ -25,7 +25,7 @@ let cases: DataSource;
 let transit: TransitServer;
 
 beforeAll(async () => {
-  databases = await Promise.all([testDatabase('intake-keys', MIGRATIONS), testDatabase('intake', CASES)]);
+  databases = await Promise.all([testDatabase('intake-keys', SCHEMA), testDatabase('intake', CASES)]);
   const [keys, intake] = databases as [TestDatabase, TestDatabase];
   [store, owner, cases] = await Promise.all([
     new DataSource({ type: 'postgres', url: keys.url('intake_keys_app') }).initialize(),

@@ -12,8 +12,6 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { InvitedSaidAgain1770700000202 } from '../migrations/1770700000202-invited-said-again.js';
-import { IdentifiersLetIn1771000000100 } from '../migrations/1771000000100-identifiers-let-in.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -224,26 +222,21 @@ describe('an objection', () => {
     );
     expect(changed['invited']).toEqual([gabor, rita]);
     expect((await intake.act('gabor.guardian', file, 'objections', OBJECTION, {})).status).toBe(201);
-    // Of whoever was invited before that was said at all, an upgrade says it.
-    await new InvitedSaidAgain1770700000202().up(intake.outside);
-    const upgrade = await until(() => intake.notification.neighbour.of(ReturnInvited, file.caseRef)[1]);
-    expect(upgrade['invited']).toEqual([gabor, rita]);
     expect((await intake.act('olga.officer', file, 'objections', OBJECTION, {})).status).toBe(403);
     expect(await readyAgain(file)).toBe(200);
   });
 
-  test('an identifier who is let in is announced like them, and again by the upgrade', async () => {
+  test('an identifier who is let in is announced like them', async () => {
     const file = await intake.given();
     expect((await intake.act('olga.officer', file, 'access', { userId: 'https://id.example|ines', role: 'identifier' }, {})).status).toBe(
       201,
     );
-    await new IdentifiersLetIn1771000000100().up(intake.outside);
     const said = () => intake.notification.neighbour.of(ReturnInvited, file.caseRef);
-    await until(() => said()[1]);
-    expect(said()).toMatchObject([{ invited: [{ role: 'identifier' }] }, { invited: [{ role: 'identifier' }] }]);
+    await until(() => said()[0]);
+    expect(said()).toMatchObject([{ invited: [{ role: 'identifier' }] }]);
     // Last, though she came first and sorts first: a list that is too long is cut at its end.
     await intake.act('olga.officer', file, 'access', { userId: 'https://id.example|rita', role: 'representative' }, {});
-    expect((await until(() => said()[2]))['invited']).toMatchObject([{ role: 'representative' }, { role: 'identifier' }]);
+    expect((await until(() => said()[1]))['invited']).toMatchObject([{ role: 'representative' }, { role: 'identifier' }]);
   });
 
   test('is not lodged twice by a double click, and never needs a revision', async () => {

@@ -2,7 +2,7 @@ import { ROLES } from '@safeguard/contracts';
 import { pagesReadBy, testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { act, approve, Connections, givenCase } from '../../test/case-file.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 
 const OTHERS = 'generate_series(1, 20000)';
 const ID = 'gen_random_uuid()';
@@ -13,7 +13,7 @@ const GENERAL_STOP = `
 let database: TestDatabase;
 let connections: Connections;
 beforeAll(async () => {
-  database = await testDatabase('intake', MIGRATIONS);
+  database = await testDatabase('intake', SCHEMA);
   connections = new Connections(database);
 });
 afterAll(async () => {

@@ -1,10 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { EVIDENCE_KIND_CODES } from '@safeguard/contracts';
-import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
+import { ActingIntake } from '../../test/acting-intake.js';
 import { act, addPerson, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { AnsweredForWhat1770900000300 } from '../migrations/1770900000300-answered-for-what.js';
-import { MoreOfAPlace1780700000000 } from '../migrations/1780700000000-more-of-a-place.js';
 import { isForPlace } from '../planned-return/made-for-place.js';
 
 let intake: ActingIntake;
@@ -100,15 +98,4 @@ test.each(['GH', 'NG-ED'])('the database binds the same kinds to a place as a re
   const lagos = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   const bound = EVIDENCE_KIND_CODES.filter((kind) => !isForPlace({ kind, outcome: 'favourable', madeFor }, lagos));
   expect(rows.map(({ kind }) => kind)).toEqual(bound);
-});
-
-test('an upgrade halts what was approved beside a finding that was answered for another country', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migration = new AnsweredForWhat1770900000300();
-  const buildingOnIt = new MoreOfAPlace1780700000000();
-  for (const each of [buildingOnIt, migration]) await each.down(owner as never);
-  const files = [await registeredAfter('EV-31', [found(), answered({ to: 'GH' })]), await registeredAfter('EV-31', [found(), answered()])];
-  for (const file of files) expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
-  for (const each of [migration, buildingOnIt]) await each.up(owner as never);
-  expect(await Promise.all(files.map((file) => intake.stateOf(file)))).toEqual(['suspended', 'approved']);
 });

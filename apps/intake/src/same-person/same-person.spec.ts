@@ -20,25 +20,6 @@ import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { ErasureService } from '../erasure/erasure.service.js';
-import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-word.js';
-import { WhoCanBeTheParent1770700000901 } from '../migrations/1770700000901-who-can-be-the-parent.js';
-import { NotBegunAnew1771000000200 } from '../migrations/1771000000200-not-begun-anew.js';
-import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-namesakes-asked-again.js';
-import { NoSignatureAfterFreeing1771000000500 } from '../migrations/1771000000500-no-signature-after-freeing.js';
-import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-outlasts-erasure.js';
-import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-not-left-on-the-old-file.js';
-import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
-import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
-import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
-import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
-import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-not-shed-with-the-old-file.js';
-import { EnteredAgainByName1781200200000 } from '../migrations/1781200200000-entered-again-by-name.js';
-import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
-import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { NeitherHiddenNorAnswered1781700900000 } from '../migrations/1781700900000-neither-hidden-nor-answered.js';
-import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
-import { HappenedAgain1782100000000 } from '../migrations/1782100000000-happened-again.js';
-import { DetainedOnAnotherFile1782200100000 } from '../migrations/1782200100000-detained-on-another-file.js';
 import { SamePersonWorker } from './same-person.worker.js';
 import { SecondLookService } from './second-look.service.js';
 
@@ -629,28 +610,6 @@ describe('a look that failed on a file without an approval', () => {
     expect((await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP, { revision: 2 })).status).toBe(200);
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(['same-person']);
   });
-
-  test('of a companion who was taken off: the upgrade suspends where she was entered again, and halts her own file', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new FoundOfWhoWasTakenOff1778500000200()];
-    await migration.down(owner as never);
-    const [again, token] = [await withoutHer(newToken(), unfit), newToken()];
-    await addPerson(intake.acts, again);
-    await approve(intake.acts, again);
-    await intake.act('olga.officer', await withoutHer(token, unfit), 'withdrawal', GIVEN_UP);
-    const own = await identify(intake.acts, await intake.given(), token);
-    const before = (await view(own)).halts;
-    await migration.up(owner as never);
-    expect([await suspendedFor(again), before, (await view(own)).halts]).toEqual([['G-11', 'look-failed'], [], ['same-person']]);
-  });
-
-  test('halts it at the upgrade', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new UnfitOnAnotherFile1776300000200()];
-    await migration.down(owner as never);
-    const file = await registeredAgainAfter('fitness');
-    const before = (await view(file)).halts;
-    await migration.up(owner as never);
-    expect([before, (await view(file)).halts]).toEqual([[], ['same-person']]);
-  });
 });
 
 let born = 1910;
@@ -760,35 +719,6 @@ test.each([
   expect((await view(his)).halts).toEqual(halts);
 });
 
-/** They change functions that `NotBegunAnew` makes anew. */
-const buildingOnIt = [
-  new NoOutlastsErasure1773000000400(),
-  new NotLeftOnTheOldFile1775000000400(),
-  new UnfitOnAnotherFile1776300000200(),
-  new FoundOfWhoWasTakenOff1778500000200(),
-  new NotShedWithTheOldFile1780600000001(),
-  new EnteredAgainByName1781200200000(),
-  new HappenedAgain1782100000000(),
-  new DetainedOnAnotherFile1782200100000(),
-];
-
-test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  for (const later of buildingOnIt.toReversed()) await later.down(owner as never);
-  await migration.down(owner as never);
-  const persons = [{ identity: somebody() }];
-  await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
-  const file = await register({ persons, facts: { threatsReceived: 'no' } });
-  const another = [{ identity: somebody() }];
-  await intake.act('olga.officer', await register({ persons: another, placesOfRisk: [{ place: 'AL-11' }] }), 'withdrawal', GIVEN_UP);
-  const placeless = await register({ persons: another });
-  const halts = async () => [...(await view(file)).halts, ...(await view(placeless)).halts];
-  const before = await halts();
-  await migration.up(owner as never);
-  for (const later of buildingOnIt) await later.up(owner as never);
-  expect([before, await halts()]).toEqual([[], ['same-person', 'same-person']]);
-});
-
 test.each([
   ['representative', 'olga.officer', ['same-person']],
   ['guardian', 'olga.officer', ['same-person']],
@@ -888,22 +818,6 @@ describe('a family is not parted by registering one of it anew', () => {
     await givenUp({ persons: [father, along(son)] });
     expect(await halts({ persons: [father] })).toEqual(['same-person']);
   });
-
-  test('the upgrade halts who was registered so before', async () => {
-    const owner = await intake.connectionOfOwner();
-    const migrations = [
-      new FamilyOfTheOldFile1780600000000(),
-      new NotShedWithTheOldFile1780600000001(),
-      new FewRows1781000000900(),
-      new StandingReadOnce1781200000000(),
-      new StandingInParts1781900400000(),
-    ];
-    for (const migration of migrations.toReversed()) await migration.down(owner as never);
-    const alone = await register({ persons: (await tied()).persons });
-    const before = (await view(alone)).halts;
-    for (const migration of migrations) await migration.up(owner as never);
-    expect([before, (await view(alone)).halts]).toEqual([[], ['same-person']]);
-  });
 });
 
 describe('a question that opens later on a file without a year of birth halts her other file', () => {
@@ -954,16 +868,6 @@ describe('a question that opens later on a file without a year of birth halts he
     await busy.query('COMMIT');
     await intake.app.get(SamePersonWorker).runDue();
     expect([status, (await view(other)).halts]).toEqual([200, ['same-person']]);
-  });
-
-  test('before the upgrade', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new NamesakesAskedAgain1771000000400()];
-    const [unborn, other] = await pair('Moroz');
-    await migration.down(owner as never);
-    await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts: { realRiskOfHarm: 'yes' } }, { revision: 1 });
-    const before = (await view(other)).halts;
-    await migration.up(owner as never);
-    expect([before, (await view(other)).halts]).toEqual([[], ['same-person']]);
   });
 
   test('because the answer to a finding is taken back', async () => {
@@ -1025,16 +929,12 @@ describe('what a partner reported after her first return', () => {
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
   });
 
-  test('nothing, twice, and then that she wants no visits, also before the upgrade', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new NeitherHiddenNorAnswered1781700900000()];
-    await migration.down(owner as never);
+  test('nothing, twice, and then that she wants no visits', async () => {
     const token = newToken();
     const first = await returned(token);
     await reports(first, [overdue(first, 1, true), arrived(first), visited(first, false, true)]);
     const next = await identify(intake.acts, await intake.given(), token);
-    const before = await view(next);
-    await migration.up(owner as never);
-    expect([before.halts, (await view(next)).halts]).toEqual([[], ['same-person']]);
+    expect((await view(next)).halts).toEqual(['same-person']);
   });
 
   test.each([
@@ -1138,17 +1038,6 @@ test('an approval does not fall because its signer ends an old stop on the other
   expect(barred.rows).toEqual([{ accounts: sara }]);
   expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
   expect(await confirms('sonja.senior')).toMatchObject({ state: 'approved' });
-});
-
-test('the upgrade suspends what she confirmed again after ending that stop, and not what she had only approved before', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new NoSignatureAfterFreeing1771000000500()];
-  await migration.down(owner as never);
-  const [once, twice] = [await approvedBeforeFreeing(), await approvedBeforeFreeing()];
-  await intake.act('olga.officer', twice, 'stop', { reasons: REASONS });
-  await intake.act('selim.senior', twice, 'stop/end', { reasons: REASONS });
-  expect((await intake.act('sara.senior', twice, 'reconfirmation', { reasons: REASONS })).body.state).toBe('approved');
-  await migration.up(owner as never);
-  expect([await intake.stateOf(once), await intake.stateOf(twice)]).toEqual(['approved', 'suspended']);
 });
 
 test('somebody’s word answers no finding for the next file either', async () => {
@@ -1347,35 +1236,6 @@ test('nor, after that erasure, by taking her off the other file and entering her
   expect(await against(file)).toEqual(['SG-23']);
 });
 
-test('the upgrade suspends what an erasure had freed', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new ErasureFreesNoFile1778300000300()];
-  await migration.down(owner as never);
-  const token = newToken();
-  const first = await identify(intake.acts, await intake.given(), token);
-  await intake.act('olga.officer', first, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
-  const file = await identify(intake.acts, await intake.given(), token);
-  await erase(first);
-  await approve(intake.acts, file);
-  await migration.up(owner as never);
-  expect(await suspendedFor(file)).toEqual(['SG-23']);
-});
-
-test('the upgrade suspends what was approved after such a companion was entered again', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  for (const later of buildingOnIt.toReversed()) await later.down(owner as never);
-  await migration.down(owner as never);
-  const [token, file] = [newToken(), await intake.given()];
-  await addPerson(intake.acts, file);
-  const before = await addPerson(intake.acts, file, token);
-  await recordsWord(file, 'adverse', dayFromNow(-1), [before]);
-  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
-  await addPerson(intake.acts, file, token);
-  await approve(intake.acts, file);
-  await migration.up(owner as never);
-  for (const later of buildingOnIt) await later.up(owner as never);
-  expect(await suspendedFor(file)).toEqual(['SG-23']);
-});
-
 test('a consent that names nobody answers the no of the person who returns, not that of somebody who travels along', async () => {
   const saysNo = async (place: 0 | 1): Promise<[CaseFile, string]> => {
     const file = await intake.given();
@@ -1425,40 +1285,6 @@ test('a refusal with which a file is registered holds on her later files, and su
   await register({ facts: { returnBasis: 'forced', consentStatus: 'refused' }, persons });
   expect(await suspendedFor(approved)).toEqual(['SG-23']);
   expect(await against(await register({ facts: { returnBasis: 'voluntary' }, persons }))).toEqual(['SG-23']);
-});
-
-test('an upgrade suspends what was approved over a refusal, or with a parent who may have sold the elder sister', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migrations = [
-    new HerOwnWord1770700000900(),
-    new WhoCanBeTheParent1770700000901(),
-    new StandingReadOnce1781200000000(),
-    new NeitherHiddenNorAnswered1781700900000(),
-    new StandingInParts1781900400000(),
-  ];
-  for (const migration of migrations.toReversed()) await migration.down(owner as never);
-  const token = newToken();
-  const own = await identify(intake.acts, await intake.given({ ownWish: false, evidence: [] }), token);
-  const [asked, withBrother, other] = [await intake.given(), await intake.given(), await intake.given()];
-  await addPerson(intake.acts, asked);
-  await addPerson(intake.acts, asked, token);
-  await review('sara.senior', asked, (await view(asked)).relatedFiles);
-  const family = [
-    { role: 'principal', ageBand: '18-20' },
-    { role: 'accompanying', relation: 'sibling', ageBand: '0-11' },
-    { role: 'accompanying', relation: 'parent', ageBand: '30-59' },
-  ];
-  for (const person of family) Object.assign(person, { personRef: await addPerson(intake.acts, withBrother) });
-  await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
-    withBrother.returnId,
-    JSON.stringify(family),
-  ]);
-  const suspensions = async () => [await suspendedFor(asked), await suspendedFor(withBrother), await suspendedFor(other)];
-  for (const file of [asked, withBrother, other]) await approve(intake.acts, file);
-  await recordsWord(own, 'adverse', dayFromNow(0), []);
-  expect(await suspensions()).toEqual([[], [], []]);
-  for (const migration of migrations) await migration.up(owner as never);
-  expect(await suspensions()).toEqual([['SG-23'], ['G-03', 'child-along'], []]);
 });
 
 test('a finding against one child is not answered by a paper about another, nor by one that was taken back', async () => {

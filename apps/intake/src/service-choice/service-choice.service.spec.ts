@@ -2,10 +2,6 @@ import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
-import { DeclineNotRevived1780600000002 } from '../migrations/1780600000002-decline-not-revived.js';
-import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { StandingInParts1781900400000 } from '../migrations/1781900400000-standing-in-parts.js';
-import { AgeingService } from '../planned-return/ageing.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -109,20 +105,6 @@ test('taking back her later yes does not bring back her no: that is recorded ane
   const { rows } = await intake.outside.query('SELECT uncovered FROM support_cover($1, guard_now())', [file.returnId]);
   expect(rows).toEqual([{ uncovered: ['SV-16'] }]);
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
-});
-
-test('the upgrade suspends what was approved on such a no', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migrations = [new DeclineNotRevived1780600000002(), new StandingReadOnce1781200000000(), new StandingInParts1781900400000()];
-  for (const migration of migrations.toReversed()) await migration.down(owner as never);
-  const file = await withYesRetracted();
-  const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
-  for (const migration of migrations) await migration.up(owner as never);
-  await intake.clock.advance({ minutes: 1 });
-  const restarted = intake.app.get(AgeingService);
-  restarted.onModuleInit();
-  await restarted.ageNext();
-  expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
 });
 
 test('taking the record back brings the need back', async () => {

@@ -2,13 +2,13 @@ import type { Tx } from '@safeguard/persistence';
 import { pagesReadBy, testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { Connections } from '../../test/case-file.js';
-import { MIGRATIONS } from '../migrations/index.js';
+import { SCHEMA } from '../database/index.js';
 import { countStates } from './worklist.queries.js';
 
 let database: TestDatabase;
 let connections: Connections;
 beforeAll(async () => {
-  database = await testDatabase('intake', MIGRATIONS);
+  database = await testDatabase('intake', SCHEMA);
   connections = new Connections(database);
 });
 afterAll(async () => {

@@ -15,7 +15,6 @@ import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver } from '../../test/receiver.js';
 import { DigestService } from '../delivery/digest.service.js';
-import { OwnIdentifiers1771000000100 } from '../migrations/1771000000100-own-identifiers.js';
 import { AlertService } from './alert.service.js';
 import { NewcomerService } from './newcomer.service.js';
 import { notePartnersOut } from './bar.queries.js';
@@ -295,22 +294,6 @@ describe('raised, cleared and raised again, and the clearing comes last', () => 
     await service.send(again);
     expect([await mails(), await kept()]).toEqual([2, asInOrder]);
   });
-
-  test('an alarm that an older version swallowed is told after the upgrade; one that was only repeated is not', async () => {
-    await takenOn();
-    const repeated = attention({ code: 'AL-03', audience: [{ role: 'monitor' }] });
-    await service.sendInOrder(
-      again,
-      cleared(repeated.dedupeKey, '2027-03-01T08:00:00.000Z'),
-      repeated,
-      attention({ ...repeated, at: again.at }),
-    );
-    await service.db.query('INSERT INTO attention_cleared VALUES ($1, $2, $2)', [over.dedupeKey, over.at]);
-    service.clock.advance({ hours: 2 });
-    await service.upgrade('SecondAlarm');
-    expect([await mails(), await kept()]).toEqual([2, [ended, { ...ended, state: 'open' }]]);
-    expect(await service.rows(`SELECT state FROM alert WHERE code = 'AL-03'`)).toEqual([{ state: 'open' }]);
-  });
 });
 
 test('whoever takes a case over is told, and whoever had it is not, in whatever order it is heard', async () => {
@@ -436,20 +419,6 @@ describe('that somebody was harmed after her return', () => {
     const handed = { caseRef, former: 'authority-north', authority: 'authority-south', at: '2027-03-01T11:00:00.000Z' };
     await service.sendInOrder(letIn(caseRef, ['ines']), harm(caseRef), messageOf(ReturnHandedOver, handed));
     expect(await seen(own, identifier('ilse', 'authority-south'), guest, foreign)).toEqual([0, 1, 1, 0]);
-  });
-
-  test('is taken from all others by the upgrade', async () => {
-    await service.send(harm(newId()));
-    const migration = new OwnIdentifiers1771000000100();
-    await service.rows(`UPDATE alert SET audience = '[{"role":"identifier"}]'`);
-    await service.rows(`UPDATE alert_audience SET tag = 'identifier'`);
-    expect(await seen(foreign)).toEqual([1]);
-    await migration.down(service.db);
-    await migration.up(service.db);
-    expect(await seen(own, foreign)).toEqual([1, 0]);
-    expect(await service.rows('SELECT audience FROM alert')).toEqual([
-      { audience: [{ role: 'identifier', organisation: 'authority-north' }] },
-    ]);
   });
 });
 
@@ -820,10 +789,6 @@ describe('8.4 a partner that is kept from a case', () => {
     }
     const replaced = () => onDuty(partner, toPartner.role, 'day@named.example');
     const barred = () => service.send(bars(caseRef, [partner.organisation]));
-    const upgraded = () => service.upgrade('CalledAs');
-    const barredByOlder = async () => {
-      await service.rows(`INSERT INTO case_bar VALUES ($1, $2, now())`, [caseRef, [partner.organisation]]);
-    };
 
     test('nor of any case while it is suspended; the others go on, and so does it when it is back', async () => {
       await called();
@@ -885,9 +850,6 @@ describe('8.4 a partner that is kept from a case', () => {
     test.each([
       ['who is on duty', [barred]],
       ['who was replaced', [replaced, barred]],
-      ['who was replaced after an upgrade', [upgraded, replaced, barred]],
-      ['who was replaced before an upgrade', [replaced, upgraded, barred]],
-      ['whom an older version overlooked', [replaced, barredByOlder, upgraded]],
     ])('by a contact %s', async (_, steps) => {
       await called();
       for (const step of steps) await step();

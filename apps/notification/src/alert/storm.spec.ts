@@ -78,7 +78,7 @@ test('a list does not read what its groups stand for', async () => {
   });
 });
 
-test('a list of what is open does not read what is settled, also from before an upgrade', async () => {
+test('a list of what is open does not read what is settled', async () => {
   await service.db.query(
     `WITH old AS (INSERT INTO alert (alert_id, dedupe_key, code, severity, reasons, audience, raised_at)
        SELECT gen_random_uuid(), n, 'AL-08', 'high', '{}', '[]', '2026-01-01' FROM generate_series(1, 2000) n RETURNING *)
@@ -86,7 +86,6 @@ test('a list of what is open does not read what is settled, also from before an 
      SELECT CASE dedupe_key::int % 2 WHEN 0 THEN 'monitor' ELSE 'operator' END, raised_at, alert_id, severity FROM old;
      UPDATE alert SET state = 'closed' WHERE dedupe_key::int % 4 = 0`,
   );
-  await service.upgrade('OpenByIndex');
   await service.db.query(
     `UPDATE alert SET state = 'acknowledged', acknowledged_by = 'mona' WHERE dedupe_key::int % 4 = 2 AND dedupe_key <> '2'`,
   );

@@ -143,7 +143,6 @@ test('what is urgent overtakes what has waited longer', async () => {
   await service.send(...Array.from({ length: 30 }, (_, index) => attention({ severity: index < 15 ? 'info' : 'warning' })));
   service.clock.advance({ minutes: 1 });
   await service.send(attention({ code: 'AL-07' }), attention({ code: 'AL-19', severity: 'critical' }));
-  await service.upgrade('UrgentFirst');
   await service.send(attention({ code: 'AL-20', severity: 'critical' }));
   await service.due();
   expect(texted().slice(0, 20)).toEqual(expect.arrayContaining(['AL-07', 'AL-19', 'AL-20']));

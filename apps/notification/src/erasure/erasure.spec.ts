@@ -91,34 +91,28 @@ test('alerts lose where the case led with its person, and go with its record', a
   ).toEqual([{ detail: { left: 'codes' } }, { detail: { left: 'nothing' } }]);
 });
 
-test('nor does the group that they were in say where; an upgrade takes both from those erased before', async () => {
-  const [before, since, group] = [attention(), attention(), attention()];
-  await harness.sendInOrder(before, since, group);
-  await told(before.caseRef!, 'codes');
-  const both = [[before.caseRef, since.caseRef]];
+test('nor does the group that they were in say where', async () => {
+  const [first, second, group] = [attention(), attention(), attention()];
+  await harness.sendInOrder(first, second, group);
+  const both = [[first.caseRef, second.caseRef]];
   await harness.rows(
     `UPDATE alert a SET state = 'closed', closed_at = now(), group_id = g.alert_id, storm_key = g.storm_key FROM alert g
       WHERE a.case_ref = ANY ($1) AND g.case_ref = $2`,
     [...both, group.caseRef],
   );
-  await harness.upgrade('NoCountryInKeys');
-  await told(since.caseRef!, 'codes');
+  for (const { caseRef } of [first, second]) await told(caseRef!, 'codes');
   const left = await harness.rows('SELECT storm_key, group_id FROM alert WHERE case_ref = ANY ($1)', both);
   expect(left).toEqual(Array(2).fill({ storm_key: null, group_id: null }));
 });
 
-test('who is invited is known until the person is erased, and not again; an upgrade forgets it of those erased before', async () => {
-  const [caseRef, before, other] = [newId(), newId(), newId()];
+test('who is invited is known until the person is erased, and not again', async () => {
+  const [caseRef, other] = [newId(), newId()];
   const said = (ref: string) => messageOf(ReturnInvited, { caseRef: ref, invited: [], at: NOW });
   const known = () => harness.rows('SELECT case_ref AS ref FROM invited_now');
   await harness.send(said(caseRef), said(other));
   await told(caseRef, 'codes');
   expect(await known()).toEqual([{ ref: other }]);
   await harness.send(said(caseRef));
-  expect(await known()).toEqual([{ ref: other }]);
-  await told(before, 'codes');
-  await harness.rows(`INSERT INTO invited_now VALUES ($1, '[]', $2, $2)`, [before, NOW]);
-  await harness.upgrade('InvitedUntilErased');
   expect(await known()).toEqual([{ ref: other }]);
 });
 
@@ -172,20 +166,14 @@ describe('what leads to the place of a rare case', () => {
     expect(await naming(other)).toMatchObject([{ content: whole }, { content: { total: 1, items: [whole] } }, { content: whole }]);
   });
 
-  // Last: the functions that this upgrade makes belong to the test, and the service cannot call them.
-  test.each(['erasure', 'upgrade'])('is taken from its alerts by the %s, which takes none from a monitor', async (by) => {
+  test('is taken from its alerts by the erasure, which takes none from a monitor', async () => {
     const caseRef = newId();
     await harness.send(withPartner(caseRef, { audience: [partner] }));
     const [own] = await seenBy('carla.coordinator', caseRef);
     expect((await harness.call('carla.coordinator', 'post', `/api/alerts/${own!.alertId}/acknowledgement`, {})).status).toBe(200);
     const [over, open] = [withPartner(caseRef), withPartner(caseRef)];
     await harness.sendInOrder(over, open, cleared(over.dedupeKey));
-    if (by === 'erasure') await told(caseRef, 'codes');
-    else {
-      await harness.send(messageOf(ReturnErased, { caseRef, left: 'codes', at: NOW }));
-      await harness.rows('UPDATE alert SET storm_key = NULL'); // as the version before did
-      await harness.upgrade('NoPlaceInAlerts');
-    }
+    await told(caseRef, 'codes');
     await harness.send(over, open);
     const left = await Promise.all(['alert', 'alert_audience', 'attention_cleared'].map((table) => harness.rows(`SELECT * FROM ${table}`)));
     expect(JSON.stringify(left)).not.toMatch(/23:40|ngo-harbour|carla/);

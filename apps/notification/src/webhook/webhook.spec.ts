@@ -173,9 +173,7 @@ describe('the address of a webhook', () => {
   test('that an older version kept is sealed, and gets what waited', async () => {
     const { receiver } = await receiving('mona.monitor');
     await service.send(attention());
-    await expect(service.upgrade('SealedAddresses')).rejects.toThrow('sealed addresses');
     await service.rows('UPDATE webhook SET url = $1, sealed_url = NULL', [receiver.url]);
-    await service.upgrade('SealedAddresses');
     expect(await listed('webhooks')).toMatchObject([{ url: receiver.url }]);
     await service.due();
     expect(await dump()).not.toContain(receiver.url);

@@ -14,9 +14,7 @@ import {
 import { LANGUAGES } from '@safeguard/pages';
 import { until } from '@safeguard/testing';
 import request from 'supertest';
-import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
-import { PromisesSeen1767000012000 } from '../migrations/1767000012000-promises-seen.js';
 import { TEXTS } from './all-texts.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
 import { CapacityService } from '../capacity/capacity.service.js';
@@ -489,10 +487,6 @@ test('who holds a promise can take it back while it is asked for more, and after
     { organisation: 'ngo-harbour', state: 'confirmed', services: EIGHT },
     { organisation: 'ngo-lighthouse', state: 'confirmed', services: ['SV-09'] },
   ];
-  expect(await offers()).toEqual(settled);
-  // As it was left before, and mended.
-  await service.db.query(`UPDATE offer SET state = 'released', services = '{SV-09}' WHERE organisation = 'ngo-harbour'`);
-  await new PromisesSeen1767000012000().up(service.db as unknown as QueryRunner);
   expect(await offers()).toEqual(settled);
   expect((await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).body.state).toBe('confirmed');
   expect((await answer(promise, { act: 'withdraw', reason: 'capacity' })).status).toBe(200);

@@ -25,8 +25,6 @@ import { until, untilWaitingForLock } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
-import { NoToVisitsStands1781900300000 } from '../migrations/1781900300000-no-to-visits-stands.js';
-import { DeparturesHeard1782000200000 } from '../migrations/1782000200000-departures-heard.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import { IntakeFactsService } from '../support-request/intake-facts.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
@@ -2170,34 +2168,6 @@ describe('at the same moment', () => {
     await hear(abroad, 'accepted-1 declined-2 left-1');
     await alarm(abroad, 'AL-44');
     expect(service.left(AttentionRaised, ({ caseRef, code }) => caseRef === before && code === 'AL-44')).toEqual([]);
-  });
-
-  test.each([
-    ['left-1 declined-2 unknown-3', 2],
-    ['left-1 declined-2 unknown-3 left-3', null],
-    ['declined-3 unknown-4', 3],
-  ])('her word on visits outlasts the upgrade: %s', async (story, choiceRevision) => {
-    const [caseRef, migrations] = [newId(), [new NoToVisitsStands1781900300000(), new DeparturesHeard1782000200000()]];
-    await hear(caseRef, `accepted-1 ${story}`);
-    await service.settled();
-    for (const migration of migrations) await migration.down(service.db as never);
-    await service.rows('UPDATE support_case SET choice_revision = $1', [choiceRevision]);
-    for (const migration of migrations) await migration.up(service.db as never);
-    await hear(caseRef, 'left-3 unknown-5');
-    expect(await declinedVisits()).toEqual([{ declined: true }]);
-    await hear(caseRef, 'accepted-6');
-    expect(await declinedVisits()).toEqual([{ declined: false }]);
-  });
-
-  test('her yes to visits after a journey that was called off outlasts the upgrade', async () => {
-    const [caseRef, migration] = [newId(), new DeparturesHeard1782000200000()];
-    await hear(caseRef, 'declined-1 left-1');
-    await service.asSystem((tx) => service.app.get(ReturnEventService).follow(tx, [said(caseRef, 9)], 'open'));
-    await hear(caseRef, 'accepted-4');
-    await migration.down(service.db as never);
-    await service.rows('UPDATE support_case SET choice_at = NULL');
-    await migration.up(service.db as never);
-    expect(await service.rows('SELECT choice_declined FROM support_case')).toEqual([{ choice_declined: false }]);
   });
 
   async function firstVisit(): Promise<{ caseRef: string; id: string }> {

@@ -31,10 +31,8 @@ import { OtherEyes, RabbitMqClient } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
-import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
 import { CapacityService } from '../capacity/capacity.service.js';
-import { NotesOnBehalf1767000011000 } from '../migrations/1767000011000-notes-on-behalf.js';
 import { PartnerNameConsumer } from '../partner/partner-name.consumer.js';
 import { StandingService } from './standing.service.js';
 import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
@@ -1595,19 +1593,6 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const { saidBy, numberCalled, channel } = onBehalf;
     expect(await service.rows(said)).toEqual([{ caseRef: message.caseRef, state: 'awaiting-call-back', saidBy, numberCalled, channel }]);
     expect(await service.rows('SELECT state FROM offer WHERE case_ref = $1', [unknown.caseRef])).toEqual([{ state: 'open' }]);
-
-    // One that was made to count before ends, and the authority hears of it.
-    await service.db.query(`UPDATE confirmation SET state = 'standing', said_by = NULL`);
-    const migration = new NotesOnBehalf1767000011000();
-    await migration.down(service.db as unknown as QueryRunner);
-    await migration.up(service.db as unknown as QueryRunner);
-    // It ends by the clock of the database, which may be ahead of this test's.
-    await service.db.query(
-      `UPDATE confirmation SET valid_until = $1, due_at = $1 WHERE due_at = valid_until AND due_at BETWEEN now() - interval '1 minute' AND now()`,
-      [service.clock.now()],
-    );
-    await service.due();
-    await service.expectLeft(SupportLapsed, about(message.caseRef));
   });
 
   test('only a liaison, only with the name of who said it, only for a partner without an account', async () => {

@@ -3,10 +3,8 @@ import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { Transactions } from '@safeguard/persistence';
 import pg from 'pg';
-import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../test/harness.js';
 import { PARTNER_CONFLICTS } from '../matching/partner-obstacles.js';
-import { OnceVetted1781600100000 } from '../migrations/1781600100000-once-vetted.js';
 
 let service: PartnerHarness;
 
@@ -242,25 +240,6 @@ describe('a partner that is vetted no longer', () => {
     const forger = { userId: 'forger', organisation: 'operations', roles: ['operator'] };
     await service.app.get(Transactions).run(forger, (tx) => tx.query(`UPDATE partner SET proposed = proposed || '{"hasAccount": false}'`));
     expect(await service.rows('SELECT proposed, checked_by FROM partner')).toEqual([{ proposed: null, checked_by: null }]);
-  });
-
-  test('is known after the upgrade by its status or a request; going back turns no wish into a vetting', async () => {
-    const say = await harbour();
-    await service.requested(facts());
-    await say(OPERATOR, { status: 'invited' });
-    await say(OPERATOR, other);
-    await service.partner('ngo-vetted');
-    for (const status of ['invited', 'suspended'])
-      await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, organisation: `ngo-${status}`, status });
-    const db = { query: (sql: string) => service.db.query(`SET LOCAL ROLE reintegration_partner_owner; ${sql}`) } as unknown as QueryRunner;
-    await new OnceVetted1781600100000().down(db);
-    await new OnceVetted1781600100000().up(db);
-    expect(await service.rows('SELECT organisation, was_vetted, proposed, checked_by FROM partner ORDER BY 1')).toMatchObject([
-      { organisation: 'ngo-harbour', was_vetted: true, proposed: null, checked_by: null },
-      { organisation: 'ngo-invited', was_vetted: false },
-      { organisation: 'ngo-suspended', was_vetted: true },
-      { organisation: 'ngo-vetted', was_vetted: true },
-    ]);
   });
 
   test('is guarded by the database too', async () => {

@@ -27,7 +27,9 @@ import type { AuditEntryPage, CheckpointPage, ConsistencyView, EntryQuery } from
 import { writeBundle } from './entry-bundle.js';
 import { KnownHashes } from './known-hashes.js';
 import type { LogKeys } from './log-keys.js';
-import { OVERSEERS } from './reader-tables.js';
+
+/** Roles that see the entries of every organisation. The policies in database/tables/audit_leaf.sql name the same roles. */
+const OVERSEERS: readonly string[] = ['monitor', 'auditor'];
 
 const DEFAULT_PAGE = 50;
 /** A witness whose clock is further ahead than this is not believed. */

@@ -14,7 +14,6 @@ import { parseTlogProof } from '../note/tlog-proof.js';
 import { COSIGNATURE_V1, encodeVerifierKey, verifierKey } from '../note/verifier-key.js';
 import { parseBundle } from './entry-bundle.js';
 import { AuditLogService } from './audit-log.service.js';
-import { auditReadersMigration } from './reader-tables.js';
 
 const NOW = new Date('2027-03-01T12:00:00.000Z');
 const witnessPair = generateKeyPairSync('ed25519');
@@ -155,7 +154,7 @@ describe('AuditLogService', () => {
   });
 
   test('for who sees one organisation its entries are looked up: the log of all others is not read', async () => {
-    const own = await LogGround.start([auditReadersMigration({ sequencer: 'notification_app', reader: 'notification_app' })]);
+    const own = await LogGround.start();
     await own.record(3);
     let plan = '';
     const explained = (tx: Tx): Tx =>

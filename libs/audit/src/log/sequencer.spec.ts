@@ -1,4 +1,4 @@
-import { recordAudit } from '@safeguard/persistence';
+import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import pg from 'pg';
 import { LogGround, OLGA } from '../../test/log-ground.js';
 import { leafHash, rootOfRow } from '../merkle/hash.js';
@@ -122,9 +122,9 @@ describe('Sequencer', () => {
 
   test('no entry leaves the queue but by the log, and no leaf is appended past a gap', async () => {
     await log.record(1, 'waiting');
-    await expect(log.dataSource.query('DELETE FROM audit_pending')).rejects.toMatchObject({ code: '23001' });
+    await expect(log.transactions.run(SYSTEM, (tx) => tx.query('DELETE FROM audit_pending'))).rejects.toMatchObject({ code: '23001' });
     await expect(
-      log.transactions.run({ ...OLGA, roles: ['system'] }, (tx) =>
+      log.transactions.run(SYSTEM, (tx) =>
         tx.query("INSERT INTO audit_leaf VALUES (999999, 999999, decode(repeat('00', 32), 'hex'), 'x')"),
       ),
     ).rejects.toMatchObject({ code: '23001' });

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_tile TO country_risk_app;

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_leaf TO gateway_app;

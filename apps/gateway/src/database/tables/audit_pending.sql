@@ -1,0 +1,1 @@
+GRANT SELECT, DELETE ON audit_pending TO gateway_app;

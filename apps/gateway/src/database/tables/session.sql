@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT, UPDATE, DELETE ON session TO gateway_app;

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT, DELETE ON sign_in TO gateway_app;

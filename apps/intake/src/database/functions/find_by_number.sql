@@ -1,0 +1,12 @@
+CREATE FUNCTION find_by_number(beginning text, most integer) RETURNS SETOF uuid
+LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  RETURN QUERY SELECT e.return_id
+    FROM public.external_reference e
+    WHERE e.organisation = current_setting('app.organisation', true)
+      AND lower(e.number) ~>=~ lower(beginning)
+      AND lower(e.number) ~<~ (lower(beginning) || chr(1114111))
+    LIMIT most;
+END $$;
+REVOKE ALL ON FUNCTION find_by_number FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION find_by_number TO intake_acts;

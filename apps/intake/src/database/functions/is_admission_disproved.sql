@@ -1,0 +1,28 @@
+CREATE FUNCTION is_admission_disproved(of_return uuid) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  -- Asked whenever a case is read, and hardly any has a refusal.
+  IF NOT EXISTS (SELECT FROM public.departure_event x WHERE x.return_id = of_return AND x.kind = 'entry-refused')
+    AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.return_id = of_return)
+    AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.earlier_id = of_return)
+  THEN
+    RETURN false;
+  END IF;
+  RETURN EXISTS (
+    SELECT
+    FROM
+      (
+        SELECT of_return
+        UNION
+        SELECT x.earlier_id FROM public.earlier_file x WHERE x.return_id = of_return
+        UNION
+        SELECT x.return_id FROM public.earlier_file x WHERE x.earlier_id = of_return
+      ) f (file_id)
+      CROSS JOIN LATERAL public.unanswered_refusals(of_return, f.file_id) r,
+      public.planned_return p
+      JOIN public.return_revision v USING (return_id, revision)
+    WHERE p.return_id = of_return AND coalesce(r.country = v.destination_country, true)
+  );
+END $$;
+REVOKE ALL ON FUNCTION is_admission_disproved FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION is_admission_disproved TO intake_acts, intake_projections, intake_worker;

@@ -1,0 +1,17 @@
+CREATE FUNCTION restore_tokens(tokens json) RETURNS void
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  IF NOT public.is_index_lost() THEN
+    RAISE EXCEPTION 'The blind index is there' USING ERRCODE = 'insufficient_privilege';
+  END IF;
+  -- Which files are of one person came back with the dump. Asked again, every portion would look through those before it.
+  ALTER TABLE public.person_token DISABLE TRIGGER person_token_holds;
+  INSERT INTO public.person_token (token, return_id, person_ref, identifying, undated)
+  SELECT t.token, t."returnId", t."personRef", t.identifying, t.undated
+  FROM json_to_recordset(tokens) AS t (token bigint, "returnId" uuid, "personRef" uuid, identifying boolean, undated boolean)
+  ON CONFLICT DO NOTHING;
+  PERFORM public.index_erased_links(ARRAY(SELECT DISTINCT t."personRef" FROM json_to_recordset(tokens) AS t ("personRef" uuid)));
+  ALTER TABLE public.person_token ENABLE TRIGGER person_token_holds;
+END $$;
+REVOKE ALL ON FUNCTION restore_tokens FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION restore_tokens TO intake_worker;

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT, UPDATE, DELETE ON case_key TO intake_keys_app;

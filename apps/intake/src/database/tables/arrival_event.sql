@@ -1,0 +1,18 @@
+CREATE TRIGGER arrival_event_halts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (tells_of_danger(new.kind, new.detail))
+  EXECUTE FUNCTION hold_after_report();
+CREATE TRIGGER arrival_event_holds_namesakes AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind <> 'follow-up-overdue')
+  EXECUTE FUNCTION hold_namesakes();
+CREATE TRIGGER arrival_event_whereabouts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'missed')
+  OR new.detail @> '{"secondInARow": true}'::jsonb) EXECUTE FUNCTION hold_after_news();
+
+ALTER TABLE arrival_event ENABLE ROW LEVEL SECURITY;
+CREATE POLICY arrival_event_read ON arrival_event FOR SELECT TO intake_acts
+  USING (EXISTS (SELECT FROM planned_return p WHERE p.return_id = arrival_event.return_id));
+CREATE POLICY arrival_event_system ON arrival_event TO intake_projections, intake_worker USING (true);
+CREATE POLICY arrival_event_for_nobody ON arrival_event AS RESTRICTIVE TO intake_projections, intake_worker
+  USING ((SELECT coalesce(current_setting('app.organisation', true), '') IN ('', 'system')));
+CREATE POLICY arrival_event_no_partner ON arrival_event AS RESTRICTIVE TO intake_acts
+  USING ((SELECT coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%'));
+
+GRANT SELECT ON arrival_event TO intake_acts, intake_worker;
+GRANT SELECT, INSERT ON arrival_event TO intake_projections;

@@ -1,0 +1,1 @@
+GRANT SELECT ON core_safeguard TO intake_acts, intake_projections, intake_worker;

@@ -1,0 +1,1 @@
+GRANT SELECT, USAGE ON SEQUENCE migration_id_seq TO intake_acts, intake_projections, intake_worker;

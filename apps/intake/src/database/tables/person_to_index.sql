@@ -1,0 +1,1 @@
+ALTER TABLE person_to_index ENABLE ROW LEVEL SECURITY;

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_leaf TO notification_app;

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_tile TO notification_app;

@@ -1,0 +1,1 @@
+GRANT SELECT ON subscription_version TO notification_app;

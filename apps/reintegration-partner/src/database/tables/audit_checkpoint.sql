@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_checkpoint TO reintegration_partner_app;

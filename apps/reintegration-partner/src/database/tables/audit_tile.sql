@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT ON audit_tile TO reintegration_partner_app;

@@ -1,0 +1,1 @@
+GRANT SELECT ON directory_version TO reintegration_partner_app;

@@ -1,0 +1,1 @@
+GRANT SELECT ON region_within TO reintegration_partner_app;

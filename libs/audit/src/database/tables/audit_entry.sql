@@ -1,0 +1,5 @@
+CREATE TRIGGER audit_entry_append_only BEFORE UPDATE OR TRUNCATE ON audit_entry FOR EACH STATEMENT EXECUTE FUNCTION refuse_rewriting();
+CREATE TRIGGER audit_entry_kept AFTER DELETE ON audit_entry REFERENCING OLD TABLE AS ended FOR EACH STATEMENT
+  EXECUTE FUNCTION refuse_early_end();
+CREATE TRIGGER audit_entry_queued AFTER INSERT ON audit_entry REFERENCING NEW TABLE AS recorded FOR EACH STATEMENT
+  EXECUTE FUNCTION queue_for_audit_log();

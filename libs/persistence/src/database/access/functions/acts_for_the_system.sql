@@ -1,0 +1,4 @@
+CREATE FUNCTION acts_for_the_system() RETURNS boolean
+LANGUAGE sql STABLE AS $$
+  SELECT coalesce(current_setting('app.organisation', true) = 'system' AND current_setting('app.roles', true) = 'system', false)
+$$;

@@ -1,0 +1,4 @@
+CREATE FUNCTION own_organisation() RETURNS text
+LANGUAGE sql STABLE AS $$
+  SELECT current_setting('app.organisation', true)
+$$;
