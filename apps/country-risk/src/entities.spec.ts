@@ -1,9 +1,9 @@
 import { entityMismatches, testDatabase } from '@safeguard/testing';
 import { ENTITIES } from './entities.js';
-import { MIGRATIONS } from './migrations/index.js';
+import { SCHEMA } from './database/index.js';
 
 test('entities match the migrated schema', async () => {
-  const database = await testDatabase('country-risk', MIGRATIONS);
+  const database = await testDatabase('country-risk', SCHEMA);
   try {
     expect(await entityMismatches(database.ownerUrl, ENTITIES)).toEqual([]);
   } finally {
