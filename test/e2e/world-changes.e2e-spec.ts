@@ -51,6 +51,20 @@ test('a disaster in a region suspends the approved return to it; one to another 
   expect([await reviewsAt(there), await reviewsAt(elsewhere)]).toEqual([2, 1]);
 });
 
+test('the preview of a crisis in a transit country counts the approvals that intake then suspends', async () => {
+  const facts = { destinationCountry: 'AL', destinationRegion: 'AL-02', transitCountries: ['HU'] };
+  const crisis = { country: 'HU', flag: 'crisisEvent', value: 'yes', source: 'invented for this test', from: dayFrom(mesh, 0) };
+  const preview = async (): Promise<unknown> => (await mesh.send('ana.analyst', 'post', '/api/country-events/preview', crisis)).body;
+  const caseRef = await ready(mesh, baselineCase(mesh, { facts }));
+  expect(await preview()).toEqual({ changedReturns: 5, suspendedApprovals: 0 });
+  await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  expect(await preview()).toEqual({ changedReturns: 5, suspendedApprovals: 5 });
+  expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'approved' });
+  await event(crisis);
+  expect(openOf(await inState(mesh, caseRef, 'suspended'))).toContain('SG-01');
+  expect(await preview()).toEqual({ changedReturns: 0, suspendedApprovals: 0 });
+});
+
 test('suspended returns by order of a government suspend what is approved', async () => {
   const caseRef = await approved('MD', 'MD-CU');
   await event({ country: 'MD', flag: 'returnsSuspended', value: 'yes' });

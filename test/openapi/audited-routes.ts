@@ -113,6 +113,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/countries/{code}/region-overrides/{overrideId}/keeping': ['region-override.keep'],
   'POST /api/readiness/checks': ['indicator.enter', 'country-event.record'],
   'POST /api/country-events': ['country-event.record'],
+  'POST /api/country-events/preview': ['country-event.preview'],
   'POST /api/country-events/{eventId}/confirmation': ['country-event.confirm'],
   'POST /api/country-events/{eventId}/end': ['country-event.ask-end', 'country-event.end'],
   'POST /api/country-events/{eventId}/keeping': ['country-event.keep'],

@@ -21,6 +21,7 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type pg from 'pg';
 import request from 'supertest';
+import { requestsQueue } from '../../../libs/messaging/src/topology.js';
 import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
@@ -171,6 +172,20 @@ export class RunningService {
     await intake.answerFor('intake', { same: false });
     for (const analyst of by) expect((await this.enter(`/api/country-events/${eventId}/end`, { reason }, analyst)).status).toBe(200);
     await intake.close();
+  }
+
+  /** Answers as intake would until closed: accounts belong to different people, and these returns are approved. */
+  async asIntake(approved: ReadonlySet<string> = new Set()): Promise<{ close(): Promise<void> }> {
+    const channel = await this.broker.createChannel();
+    await channel.consume(requestsQueue('intake'), (message) => {
+      if (message === null) return;
+      const { caseRefs } = JSON.parse(message.content.toString()) as { caseRefs?: string[] };
+      const answer = caseRefs === undefined ? { same: false } : { approved: caseRefs.filter((caseRef) => approved.has(caseRef)).length };
+      const { replyTo, correlationId } = message.properties as { replyTo: string; correlationId: string };
+      channel.sendToQueue(replyTo, Buffer.from(JSON.stringify(answer)), { correlationId, contentType: 'application/json' });
+      channel.ack(message);
+    });
+    return channel;
   }
 
   async read(user: DemoUserName, path: string): Promise<request.Response> {

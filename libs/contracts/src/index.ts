@@ -2,6 +2,7 @@
 import 'reflect-metadata';
 export { accountMark } from './account-mark.js';
 export * from './account.messages.js';
+export * from './approval.messages.js';
 export * from './adverse-findings.js';
 export * from './alert.messages.js';
 export * from './arrival.messages.js';

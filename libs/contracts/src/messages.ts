@@ -1,5 +1,6 @@
 import { SamePersonAnswer, SamePersonQuestion } from './account.messages.js';
 import { AlertAcknowledged, AlertEscalated, AlertRaised, AttentionCleared, AttentionRaised } from './alert.messages.js';
+import { ApprovalCountAnswer, ApprovalCountQuestion } from './approval.messages.js';
 import {
   ArrivalConfirmed,
   ArrivalMissed,
@@ -115,6 +116,7 @@ export const QUESTIONS: readonly { readonly message: MessageClass; readonly answ
   { message: LetterQuestion, answeredBy: 'reintegration-partner', answer: LetterText },
   { message: EvidenceLetterQuestion, answeredBy: 'intake', answer: LetterText },
   { message: SamePersonQuestion, answeredBy: 'intake', answer: SamePersonAnswer },
+  { message: ApprovalCountQuestion, answeredBy: 'intake', answer: ApprovalCountAnswer },
 ];
 
 export const SERVICES_OF_THE_MESH = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;

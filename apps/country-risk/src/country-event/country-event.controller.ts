@@ -4,6 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { ChangeImpactView } from '../impact/change-impact.dto.js';
 import { rankedBeforeOf } from '../indicator/page.dto.js';
 import {
   CountryEventDto,
@@ -37,6 +38,16 @@ export class CountryEventController {
   @ApiProblems('invalid-fields', 'revision-changed')
   record(@CurrentCaller() caller: Caller, @Body() event: CountryEventDto): Promise<EnteredEventView> {
     return this.events.record(caller, event);
+  }
+
+  /** What entering this event would do to the open returns, those in transit included. Changes nothing. */
+  @Post('country-events/preview')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @ApiOkResponse({ type: ChangeImpactView })
+  @ApiProblems('invalid-fields')
+  preview(@CurrentCaller() caller: Caller, @Body() event: CountryEventDto): Promise<ChangeImpactView> {
+    return this.events.preview(caller, event);
   }
 
   /** A second analyst agrees that a place is spared (`regionAffected: no`): from then on it counts. */

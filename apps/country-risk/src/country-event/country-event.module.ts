@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CountryModule } from '../country/country.module.js';
+import { ImpactModule } from '../impact/impact.module.js';
 import { ReviewModule } from '../review/review.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { CountryEventController } from './country-event.controller.js';
@@ -12,7 +13,7 @@ import { RegionNoteService } from './region-note.service.js';
 import { ReportedEventService } from './reported-event.service.js';
 
 @Module({
-  imports: [CountryModule, EventAlertsModule, ReviewModule, RulebookModule],
+  imports: [CountryModule, EventAlertsModule, ImpactModule, ReviewModule, RulebookModule],
   controllers: [CountryEventController, RegionNoteController, DepartureConsumer],
   providers: [CountryEventService, EndedEventsWorker, RegionNoteService, ReportedEventService],
   exports: [CountryEventService, EventAlertsModule, ReportedEventService],

@@ -8,6 +8,8 @@ import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged, timingOf } from '../country/profile.js';
 import { RegionOverrideService } from '../country/region-override.service.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
+import type { ChangeImpact } from '../impact/change-impact.js';
+import { ChangeImpactService } from '../impact/change-impact.service.js';
 import { pageOf } from '../indicator/page.dto.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -48,6 +50,7 @@ export class CountryEventService {
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
     private readonly second: SecondAnalystService,
+    private readonly impact: ChangeImpactService,
     private readonly clock: Clock,
   ) {}
 
@@ -68,13 +71,23 @@ export class CountryEventService {
     });
   }
 
+  /** What entering the event would do now. An entry that waits for a second analyst does nothing yet. */
+  async preview(caller: Caller, event: CountryEventDto): Promise<ChangeImpact> {
+    const entry = { ...checkedEvent(event), eventId: newId() };
+    const { country, region, flag, value, from, until } = entry;
+    await this.transactions.run(caller, async (tx) => {
+      if (flag === 'regionAffected' && value !== 'no') await requireCrisis(tx, event);
+      const detail = { region, flag, value, from, until };
+      await recordAudit(tx, { action: 'country-event.preview', caller, subject: country, detail }, this.clock.now());
+    });
+    return this.impact.of([country], async (tx) => {
+      await insertFlag(tx, entry, caller, this.clock.now());
+    });
+  }
+
   /** Enters a flag; the open returns it touches are reviewed again, and whoever must know is told (AL-08). */
   async record(caller: Caller, event: CountryEventDto): Promise<EnteredEventView> {
-    const { country, flag, value, source, from } = event;
-    const region = event.region ?? null;
-    const until = event.until ?? null;
-    checkRegion(country, region);
-    if (until !== null && until < from) throw new FieldProblems([{ pointer: '#/until', rule: 'day', detail: 'must not lie before from' }]);
+    const { country, region, flag, value, source, from, until } = checkedEvent(event);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const eventId = newId();
@@ -165,6 +178,14 @@ export class CountryEventService {
       return { eventId, stands: !waits, affectedReturns: await this.reviews.countOpen(tx, country) };
     });
   }
+}
+
+type CheckedEvent = Omit<CountryEventDto, 'region' | 'until'> & { readonly region: string | null; readonly until: string | null };
+
+function checkedEvent({ country, region, flag, value, source, from, until }: CountryEventDto): CheckedEvent {
+  checkRegion(country, region ?? null);
+  if (until != null && until < from) throw new FieldProblems([{ pointer: '#/until', rule: 'day', detail: 'must not lie before from' }]);
+  return { country, region: region ?? null, flag, value, source, from, until: until ?? null };
 }
 
 const alreadyEnded = (): Problem => new Problem('already-ended', 409, 'This event was ended already.');

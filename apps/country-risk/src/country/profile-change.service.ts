@@ -28,6 +28,13 @@ export interface ProfileChange {
   readonly by: AccessContext;
 }
 
+/** Thrown to roll a rehearsal back; carries its result. */
+class Rehearsed extends Error {
+  constructor(readonly profiles: ReadonlyMap<string, ProfileSnapshot>) {
+    super('the rehearsal is over');
+  }
+}
+
 /** The one way to change profiles: by new versions, announced in the same commit. */
 @Injectable()
 export class ProfileChangeService {
@@ -45,15 +52,7 @@ export class ProfileChangeService {
    */
   async change(tx: Tx, countries: readonly string[], change: ProfileChange, write: () => Promise<void>): Promise<string[]> {
     const at = this.clock.now();
-    const locked = await lockProfiles(tx, countries, at);
-    const before = await this.profiles.load(tx, locked);
-    await write();
-    await this.outdateLowerings(tx, before, at);
-    const after = await this.profiles.compose(tx, [...locked.keys()], at);
-    const changed = after.filter((next) => {
-      const old = before.get(next.country ?? '');
-      return old === undefined || madeOf(old) !== madeOf(next);
-    });
+    const { locked, before, changed } = await this.written(tx, countries, write, at);
     if (changed.length === 0) return [];
     const rulebook = await this.rulebooks.inForce(tx);
     const versions = changed.map((next) => {
@@ -92,6 +91,22 @@ export class ProfileChangeService {
     return versions.map(({ country }) => country);
   }
 
+  /** The profiles that `change` would make with this write, for a preview. The write is rolled back and no version is stored. */
+  async rehearse(countries: readonly string[], write: (tx: Tx) => Promise<void>): Promise<ReadonlyMap<string, ProfileSnapshot>> {
+    try {
+      return await this.transactions.run(SYSTEM, async (tx) => {
+        const at = this.clock.now();
+        const { before, changed } = await this.written(tx, countries, () => write(tx), at);
+        const { destination } = (await this.rulebooks.inForce(tx)).content;
+        const dated = changed.map((next) => withWorsenings(before.get(next.country ?? ''), next, destination, at.toISOString()));
+        throw new Rehearsed(new Map(dated.map((next) => [next.country ?? '', next])));
+      });
+    } catch (error) {
+      if (error instanceof Rehearsed) return error.profiles;
+      throw error;
+    }
+  }
+
   /** Once after the upgrade: a version made while one analyst was enough still holds that word, and would until the next change. */
   async dropUnconfirmed(): Promise<void> {
     await this.transactions.run(SYSTEM, async (tx) => {
@@ -102,6 +117,25 @@ export class ProfileChangeService {
 
   async addIndicators(tx: Tx, values: readonly NewIndicatorValue[], by: AccessContext): Promise<void> {
     await insertIndicatorValues(tx, values, by.userId, this.clock.now());
+  }
+
+  /** Locks the profiles, writes, and returns those whose content differs afterwards. */
+  private async written(
+    tx: Tx,
+    countries: readonly string[],
+    write: () => Promise<void>,
+    at: Date,
+  ): Promise<{ locked: Map<string, number>; before: Map<string, ProfileSnapshot>; changed: ProfileSnapshot[] }> {
+    const locked = await lockProfiles(tx, countries, at);
+    const before = await this.profiles.load(tx, locked);
+    await write();
+    await this.outdateLowerings(tx, before, at);
+    const after = await this.profiles.compose(tx, [...locked.keys()], at);
+    const changed = after.filter((next) => {
+      const old = before.get(next.country ?? '');
+      return old === undefined || madeOf(old) !== madeOf(next);
+    });
+    return { locked, before, changed };
   }
 
   /** For good: figures that come back to the level that was judged tell of another war than the analysts saw. */

@@ -3,13 +3,17 @@ import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
+import { ChangeImpactService } from './change-impact.service.js';
 import { ImpactView, RuleChangeDto } from './impact.dto.js';
 import { ImpactService } from './impact.service.js';
 
 @ApiTags('rulebook')
 @Controller('api/rulebook/impact')
 export class ImpactController {
-  constructor(private readonly impact: ImpactService) {}
+  constructor(
+    private readonly impact: ImpactService,
+    private readonly counts: ChangeImpactService,
+  ) {}
 
   /**
    * What a changed rule would do to the open returns, a thousand at a time: repeat with `after` and add up. Nothing is changed, and
@@ -20,7 +24,8 @@ export class ImpactController {
   @Allows('rulebook.impact')
   @ApiOkResponse({ type: ImpactView })
   @ApiProblems('bad-cursor', 'not-found', 'invalid-fields')
-  of(@CurrentCaller() caller: Caller, @Body() { after, ...change }: RuleChangeDto): Promise<ImpactView> {
-    return this.impact.ofChange(caller, change, after ?? null);
+  async of(@CurrentCaller() caller: Caller, @Body() { after, ...change }: RuleChangeDto): Promise<ImpactView> {
+    const { changedCases, ...portion } = await this.impact.ofChange(caller, change, after ?? null);
+    return { ...portion, ...(await this.counts.ofChanged(changedCases)) };
   }
 }

@@ -3,6 +3,7 @@ import { SAFEGUARD_EFFECTS } from '@safeguard/contracts';
 import type { SafeguardEffect } from '@safeguard/contracts';
 import { IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
 import type { Weight } from '../rulebook/rulebook-content.js';
+import { ChangeImpactView } from './change-impact.dto.js';
 import type { RuleChange } from './change-rule.js';
 import type { ImpactPortion, SafeguardImpact } from './impact.js';
 
@@ -29,7 +30,7 @@ class SafeguardImpactView implements SafeguardImpact {
   @ApiProperty({ description: 'Returns for which it stands with another effect, standing or need of services' }) changed!: number;
 }
 /** What a changed rule does to one portion of the open returns: counts, rounded up to fives, that add up over the portions, and no case. */
-export class ImpactView implements ImpactPortion {
+export class ImpactView extends ChangeImpactView implements ImpactPortion {
   @ApiProperty({ description: 'Open returns looked at' }) open!: number;
   @ApiProperty({ description: 'Of them those that come out otherwise' }) affected!: number;
   @ApiProperty({ type: [SafeguardImpactView] }) safeguards!: readonly SafeguardImpactView[];

@@ -10,6 +10,7 @@ import { reachedPast, UNKNOWN_DESTINATION } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { signatureOf, verdictKey } from '../review/case-signature.js';
 import { evaluateReview } from '../review/evaluate-review.js';
+import { outcomeDigest } from '../review/outcome-digest.js';
 import type { ReviewCase } from '../review/review-case.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
@@ -53,7 +54,12 @@ export class ImpactService {
    * What one changed rule of the core does to a portion of the open returns. Its end is named by a review, which an analyst can neither
    * read nor guess: two portions that began at places of her choice would differ by one case, and tell any fact of it.
    */
-  async ofChange(caller: AccessContext, change: RuleChange, after: string | null, size = PAGE): Promise<ImpactPortion> {
+  async ofChange(
+    caller: AccessContext,
+    change: RuleChange,
+    after: string | null,
+    size = PAGE,
+  ): Promise<ImpactPortion & { changedCases: string[] }> {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core of the rulebook has no such rule.');
@@ -73,7 +79,7 @@ export class ImpactService {
     const entry = { action: 'rulebook.impact', caller, subject: code, detail: { ...said, rulebookDigest: inForce.digest } };
     await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const next = (await this.count(compared, counts, last, size))?.reviewId ?? null;
-    return { ...inFives(counts.total()), next };
+    return { ...inFives(counts.total()), next, changedCases: counts.changedCases };
   }
 
   /** Counts the page of returns after `last`; gives its end, or null when nothing follows. */
@@ -122,10 +128,13 @@ function compiled(content: RulebookContent): Rulebook {
   }
 }
 
+/** `changesResult`: the outcome digest differs, which also covers safeguards that turn from satisfied to not applicable. */
+type Compared = OutcomeDifference & { readonly changesResult: boolean };
+
 /** Judges cases by both rulebooks, once for all that read alike under both. */
 class Comparison {
   judged = 0;
-  private readonly known = new LRUCache<string, OutcomeDifference>({ max: MOST_KEPT });
+  private readonly known = new LRUCache<string, Compared>({ max: MOST_KEPT });
   private current: ReadonlyMap<string, ProfileSnapshot> = new Map<string, ProfileSnapshot>();
 
   constructor(
@@ -140,7 +149,7 @@ class Comparison {
     this.current = countries.length === 0 ? new Map<string, ProfileSnapshot>() : await this.profiles.current(tx, countries);
   }
 
-  of({ country, region, routeCrisis, input }: OpenReturn): OutcomeDifference {
+  of({ country, region, routeCrisis, input }: OpenReturn): Compared {
     const review = JSON.parse(input) as ReviewCase;
     const profile = this.current.get(country ?? '') ?? UNKNOWN_DESTINATION;
     const by = [this.inForce, this.candidate].map((rulebook) => {
@@ -153,13 +162,14 @@ class Comparison {
     this.judged += 1;
     const [before, after] = by.map(({ rulebook, destination }) => evaluateReview(review, destination, rulebook, this.today));
     if (before === undefined || after === undefined) throw new Error('a comparison has two sides');
-    const difference = compareOutcomes(before, after);
+    const difference = { ...compareOutcomes(before, after), changesResult: outcomeDigest(before) !== outcomeDigest(after) };
     if (key !== null) this.known.set(key, difference);
     return difference;
   }
 }
 
 class Counts {
+  readonly changedCases: string[] = [];
   private open = 0;
   private affected = 0;
   private readonly safeguards = new Map<string, { code: string; gained: number; lost: number; changed: number }>();
@@ -169,8 +179,9 @@ class Counts {
 
   constructor(private readonly page: { readonly after: string | null; readonly limit: number }) {}
 
-  add(caseRef: string, difference: OutcomeDifference): void {
+  add(caseRef: string, { changesResult, ...difference }: Compared): void {
     this.open += 1;
+    if (changesResult) this.changedCases.push(caseRef);
     if (isSame(difference)) return;
     this.affected += 1;
     for (const what of ['gained', 'lost', 'changed'] as const) {

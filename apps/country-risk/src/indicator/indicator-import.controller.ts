@@ -17,6 +17,7 @@ import {
   sourceView,
 } from './indicator-import.dto.js';
 import { IndicatorImportService } from './indicator-import.service.js';
+import type { ImportPreview } from './indicator-import.service.js';
 import { beforeOf, pageOf } from './page.dto.js';
 import { SourcesService } from './sources.service.js';
 
@@ -45,7 +46,7 @@ export class IndicatorImportController {
     const wholeWorld = query.wholeWorld === 'true';
     this.sources.known(source);
     const given = { ...(edition === undefined ? {} : { edition }), ...(asOf === undefined ? {} : { asOf }), wholeWorld };
-    return importView(await this.imports.preview(caller, source, given, file as AsyncIterable<Uint8Array>));
+    return this.view(await this.imports.preview(caller, source, given, file as AsyncIterable<Uint8Array>));
   }
 
   /** Imports, newest first. */
@@ -72,7 +73,7 @@ export class IndicatorImportController {
   @ApiOkResponse({ type: ImportView })
   @ApiProblems('not-found')
   async read(@Param('importId', UuidPipe) importId: string): Promise<ImportView> {
-    return importView(await this.imports.read(importId));
+    return this.view(await this.imports.read(importId));
   }
 
   /** Applies it: all of it or nothing. Open returns it touches are reviewed again. */
@@ -89,5 +90,9 @@ export class IndicatorImportController {
     @Body() { loweredSeen }: IndicatorApplicationDto,
   ): Promise<AppliedView> {
     return this.imports.apply(caller, importId, loweredSeen);
+  }
+
+  private async view(preview: ImportPreview): Promise<ImportView> {
+    return importView(preview, await this.imports.impactOf(preview.stored));
   }
 }

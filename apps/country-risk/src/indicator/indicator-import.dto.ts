@@ -3,6 +3,8 @@ import { DESTINATION_LEVELS, IsDay } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
 import { IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
 import type { EventDifference } from '../country-event/diff-events.js';
+import type { ChangeImpact } from '../impact/change-impact.js';
+import { CHANGED_RETURNS, SUSPENDED_APPROVALS } from '../impact/change-impact.dto.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { ValueDifference } from './diff-editions.js';
 import type { ImportPreview } from './indicator-import.service.js';
@@ -110,6 +112,8 @@ export class ImportView extends ImportSummaryView {
   @ApiProperty({ description: 'Open returns to countries whose profile would change, at most' }) affectedReturns!: number;
   @ApiProperty({ type: [AffectedCountryView], description: 'Of them how many to each country, rounded up to fives' })
   affectedCountries!: AffectedCountryView[];
+  @ApiProperty(CHANGED_RETURNS) changedReturns!: number;
+  @ApiProperty(SUSPENDED_APPROVALS) suspendedApprovals!: number | null;
   @ApiProperty({ type: [ValueDifferenceView], description: `The first ${String(MOST_SHOWN)} changes of values` })
   differences!: ValueDifferenceView[];
   @ApiProperty({ type: [EventDifferenceView], description: `The first ${String(MOST_SHOWN)} events that begin, change or end` })
@@ -167,7 +171,7 @@ export function sourceView(source: SourceDescription): PublisherView {
   };
 }
 
-export function importView({ stored, differences, events, lowered, isLook, affected }: ImportPreview): ImportView {
+export function importView({ stored, differences, events, lowered, isLook, affected }: ImportPreview, impact: ChangeImpact): ImportView {
   const { importId, status, source, checksum, parsed, previewedAt, appliedAt } = stored;
   const { publisher, edition, licence, rowsRead, missing, leftOut, notes, values, flags } = parsed;
   return {
@@ -189,6 +193,7 @@ export function importView({ stored, differences, events, lowered, isLook, affec
     changes: differences.length,
     affectedReturns: [...affected.values()].reduce((sum, returns) => sum + returns, 0),
     affectedCountries: [...affected].map(([country, returns]) => ({ country, returns })),
+    ...impact,
     differences: differences.slice(0, MOST_SHOWN),
     eventDifferences: events.slice(0, MOST_SHOWN),
     lowered,

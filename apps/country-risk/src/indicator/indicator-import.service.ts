@@ -10,6 +10,9 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { ReportedEventService } from '../country-event/reported-event.service.js';
 import type { EventDifference, Reports } from '../country-event/diff-events.js';
+import { NO_IMPACT } from '../impact/change-impact.js';
+import type { ChangeImpact } from '../impact/change-impact.js';
+import { ChangeImpactService } from '../impact/change-impact.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { openReturnsByCountry } from './affected-returns.queries.js';
@@ -50,6 +53,12 @@ async function whyTooOld(tx: Tx, source: string, parsed: ParsedEdition): Promise
   return [{ pointer: 'file', rule: 'older', detail: `is older than what is applied for ${later.country}, of ${later.at}: fetch it again` }];
 }
 
+type NewValue = Parameters<ProfileChangeService['addIndicators']>[1][number];
+
+const countriesOf = (values: readonly NewValue[], { flags }: ParsedEdition): string[] => [
+  ...new Set([...values, ...flags].map(({ country }) => country)),
+];
+
 const REFUSED = 'The file breaks rules and changes nothing.';
 
 /** Imports are previewed, then applied as a whole or not at all; a bad file changes nothing and says which row and column. */
@@ -63,6 +72,7 @@ export class IndicatorImportService {
     private readonly reading: ReadingService,
     private readonly events: ReportedEventService,
     private readonly jobs: ImportJobService,
+    private readonly impact: ChangeImpactService,
     private readonly clock: Clock,
   ) {}
 
@@ -93,6 +103,20 @@ export class IndicatorImportService {
       const stored = await readImport(tx, importId);
       if (stored === undefined) throw new Problem('not-found', 404, 'There is no such import.');
       return this.previewOf(tx, stored);
+    });
+  }
+
+  /** What applying the import now would do to the open returns. */
+  async impactOf(stored: StoredImport): Promise<ChangeImpact> {
+    if (stored.status === 'applied') return NO_IMPACT;
+    const values = await this.transactions.run(SYSTEM, (tx) => this.valuesOf(tx, stored));
+    // An outdated import cannot be applied, so it changes nothing.
+    if ('outdated' in values) return NO_IMPACT;
+    return this.impact.of(countriesOf(values, stored.parsed), async (tx, relevant) => {
+      const isRelevant = ({ country }: { readonly country: string }): boolean => relevant.has(country);
+      const reports = await reportsOf(tx, stored);
+      await this.changes.addIndicators(tx, values.filter(isRelevant), SYSTEM);
+      await this.events.report(tx, { ...reports, events: reports.events.filter(isRelevant) }, stored.parsed.publisher, SYSTEM);
     });
   }
 
@@ -133,17 +157,10 @@ export class IndicatorImportService {
     const stored = await lockImport(tx, importId);
     if (stored === undefined) throw new Problem('not-found', 404, 'There is no such import.');
     if (stored.status === 'applied') throw new Problem('already-applied', 409, 'This import was applied already.');
-    const { destination } = (await this.rulebooks.inForce(tx)).content;
-    const indicators = indicatorRules(destination);
-    const { parsed, checksum, source } = stored;
-    const looks = isLook(parsed, await isOvertaken(tx, stored)) ? lookUps(parsed, source, await this.profiles.all(tx)) : [];
-    const values = [...parsed.values, ...looks].map((value) => {
-      const rule = indicators.get(value.indicator);
-      if (rule === undefined || readValue(rule, String(value.value)) === null)
-        throw new Problem('import-outdated', 409, `The rulebook in force has no such value of ${value.indicator}: preview again.`);
-      return { ...value, unit: rule.unit, direction: rule.direction, importId, checksum };
-    });
-    const countries = [...new Set([...values, ...parsed.flags].map(({ country }) => country))];
+    const { parsed, source } = stored;
+    const values = await this.valuesOf(tx, stored);
+    if ('outdated' in values) throw new Problem('import-outdated', 409, values.outdated);
+    const countries = countriesOf(values, parsed);
     const changedCountries = await this.changes.change(tx, countries, { cause: 'import', by: caller }, async () => {
       // Again, now that the profiles are locked: a newer file may have been applied since the preview.
       const errors = await whyTooOld(tx, source, parsed);
@@ -155,6 +172,21 @@ export class IndicatorImportService {
     });
     await this.record(tx, caller, 'indicator.import', stored, { edition: parsed.edition, changed: changedCountries.length });
     return { importId, changedCountries };
+  }
+
+  /** The values that applying the import writes, or why they no longer fit the rules. */
+  private async valuesOf(tx: Tx, stored: StoredImport): Promise<NewValue[] | { outdated: string }> {
+    const { importId, parsed, checksum, source } = stored;
+    const indicators = indicatorRules((await this.rulebooks.inForce(tx)).content.destination);
+    const looks = isLook(parsed, await isOvertaken(tx, stored)) ? lookUps(parsed, source, await this.profiles.all(tx)) : [];
+    const values: NewValue[] = [];
+    for (const value of [...parsed.values, ...looks]) {
+      const rule = indicators.get(value.indicator);
+      if (rule === undefined || readValue(rule, String(value.value)) === null)
+        return { outdated: `The rulebook in force has no such value of ${value.indicator}: preview again.` };
+      values.push({ ...value, unit: rule.unit, direction: rule.direction, importId, checksum });
+    }
+    return values;
   }
 
   private async previewOf(tx: Tx, stored: StoredImport): Promise<ImportPreview> {

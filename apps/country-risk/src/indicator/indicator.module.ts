@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { CountryModule } from '../country/country.module.js';
 import { CountryEventModule } from '../country-event/country-event.module.js';
+import { ImpactModule } from '../impact/impact.module.js';
 import { ReviewModule } from '../review/review.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { EmbeddedLoader } from './embedded.loader.js';
@@ -16,7 +17,7 @@ import { ReadingService } from './reading.service.js';
 import { SourcesService } from './sources.service.js';
 
 @Module({
-  imports: [CountryModule, CountryEventModule, ReviewModule, RulebookModule],
+  imports: [CountryModule, CountryEventModule, ImpactModule, ReviewModule, RulebookModule],
   controllers: [IndicatorImportController, IndicatorEntryController, ImportJobController],
   providers: [
     SourcesService,

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import { crisisOnTheWay, reachedPast } from '../country/profile.js';
+import type { ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -21,12 +22,15 @@ export class JudgementService {
     private readonly settlements: SettlementRecordService,
   ) {}
 
-  /** For routes to and through these countries. What is written by it in `tx` is seen by whoever settles one of them afterwards. */
-  async of(tx: Tx, routes: readonly Route[]): Promise<Judgements> {
+  /**
+   * For routes to and through these countries. What is written by it in `tx` is seen by whoever settles one of them afterwards.
+   * @param supposed profiles that replace the committed ones, for a preview
+   */
+  async of(tx: Tx, routes: readonly Route[], supposed: ReadonlyMap<string, ProfileSnapshot> = new Map()): Promise<Judgements> {
     const rulebook = await this.rulebooks.inForce(tx);
     const named = [...new Set(routes.flatMap(({ country, transit }) => (country === null ? transit : [country, ...transit])))];
     await this.settlements.hold(tx, named);
-    const profiles = await this.profiles.current(tx, named);
+    const profiles = new Map([...(await this.profiles.current(tx, named)), ...supposed]);
     const unknown = await this.profiles.version(tx, null, 0);
     return {
       at: ({ country, region, transit }, today) => {

@@ -9,6 +9,7 @@ import { decisiveAnswers } from '../ways/decisive-answers.js';
 import { betweenOthers } from '../ways/between-others.service.js';
 import { returnWays } from '../ways/return-ways.js';
 import { waysView } from '../ways/ways.dto.js';
+import { supposedPlace } from './supposed-place.js';
 import { WhatIfDto, WhatIfView } from './what-if.dto.js';
 import { WhatIfService } from './what-if.service.js';
 
@@ -26,13 +27,13 @@ export class WhatIfController {
   async review(@CurrentCaller() caller: Caller, @Body() dto: WhatIfDto): Promise<WhatIfView> {
     const { facts } = dto;
     const [evidence, persons] = [dto.evidence ?? [], dto.persons ?? []]; // null says as much as nothing
-    const region = dto.destinationRegion ?? null;
+    const { country, region } = supposedPlace(dto);
     const known = region === null || facts.destinationRegion !== undefined ? facts : { ...facts, destinationRegion: region };
     const state = dto.state ?? this.suppositions.stateOf(caller);
     const ofState = state === undefined ? {} : { state };
     const stated = { facts: known, evidence, persons, travelWindow: dto.travelWindow ?? null, ...ofState };
-    const country = dto.destinationCountry ?? null;
-    const { reviewCase, judgement, verdict } = await this.suppositions.review(caller, { reviewCase: stated, country, region });
+    const supposition = { reviewCase: stated, country, region, isRegionOfFacts: dto.destinationRegion == null };
+    const { reviewCase, judgement, verdict } = await this.suppositions.review(caller, supposition);
     const { destination, rulebook, today, profileVersion } = judgement;
     const { review, outcomeDigest } = verdict;
     const of = { review: reviewCase, destination, rulebook: rulebookFor(rulebook, reviewCase.state), today };

@@ -32,9 +32,11 @@ export class WhatIfDto {
   @ValidateNested({ each: true })
   @Type(() => CodedPerson)
   persons?: CodedPerson[];
+  /** Overrides `facts.destinationCountry`. */
   @ApiProperty({ required: false, type: String, nullable: true, example: 'GE' }) @IsOptional() @IsCountryCode() destinationCountry?:
     | string
     | null;
+  /** Overrides `facts.destinationRegion`. */
   @ApiProperty({ required: false, type: String, nullable: true, example: 'GE-TB' }) @IsOptional() @IsRegionCode() destinationRegion?:
     | string
     | null;

@@ -17,6 +17,8 @@ export interface Supposition {
   readonly reviewCase: ReviewCase;
   readonly country: string | null;
   readonly region: string | null;
+  /** The request named the region among the facts only, so errors point there. */
+  readonly isRegionOfFacts?: boolean;
 }
 export interface Supposed extends Supposition {
   readonly judgement: Judgement;
@@ -24,7 +26,7 @@ export interface Supposed extends Supposition {
 }
 
 /** What no field rule sees: how parts of the case belong together. */
-function problemsOf({ reviewCase, country, region }: Supposition): FieldError[] {
+function problemsOf({ reviewCase, country, region, isRegionOfFacts = false }: Supposition): FieldError[] {
   const { facts, travelWindow, persons } = reviewCase;
   const problems: FieldError[] = [];
   const refuse = (pointer: string, rule: string, detail: string): void => {
@@ -33,10 +35,11 @@ function problemsOf({ reviewCase, country, region }: Supposition): FieldError[] 
   if (travelWindow !== null && travelWindow.latest < travelWindow.earliest)
     refuse('travelWindow/latest', 'window-order', 'must not be before earliest');
   const [ofPlace, ofFacts] = [whyNotReviewed(region), facts.destinationRegion === region ? null : whyNotReviewed(facts.destinationRegion)];
-  if (ofPlace !== null) refuse('destinationRegion', 'region', ofPlace);
-  else if (region !== null && country === null) refuse('destinationCountry', 'region-of-country', 'is missing beside its region');
+  const within = isRegionOfFacts ? 'facts/' : '';
+  if (ofPlace !== null) refuse(`${within}destinationRegion`, 'region', ofPlace);
+  else if (region !== null && country === null) refuse(`${within}destinationCountry`, 'region-of-country', 'is missing beside its region');
   else if (region !== null && country !== null && !region.startsWith(`${country}-`))
-    refuse('destinationRegion', 'region-of-country', `is no region of ${country}`);
+    refuse(`${within}destinationRegion`, 'region-of-country', `is no region of ${country}`);
   if (ofFacts !== null) refuse('facts/destinationRegion', 'region', ofFacts);
   if (persons.length > 0 && persons.filter(({ role }) => role === 'principal').length !== 1)
     refuse('persons', 'one-principal', 'must hold exactly one principal');

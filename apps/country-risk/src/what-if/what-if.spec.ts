@@ -194,6 +194,22 @@ describe('asking the rulebook', () => {
       expect(await rows()).toEqual(before);
     });
 
+    test('reads the destination from the facts, unless the fields beside them name another', async () => {
+      const facts = baselineFacts({ ...DERIVED, destinationCountry: 'GE', destinationRegion: 'GE-TB' });
+      const inFacts = { facts, destinationCountry: undefined, destinationRegion: undefined };
+      const { body } = await ask(supposed(inFacts));
+      expect(body.destination).toMatchObject({ country: 'GE', region: 'GE-TB', level: 'moderate' });
+      expect(body.outcomeDigest).toBe((await ask(supposed())).body.outcomeDigest);
+      expect((await ask(supposed({ ...inFacts, destinationCountry: 'AL' }))).body.destination).toMatchObject({
+        country: 'AL',
+        region: null,
+      });
+      const mixed = await ask({ facts: { destinationCountry: 'AL', destinationRegion: 'GE-TB' } });
+      expect(mixed.body.errors).toEqual([
+        { pointer: '#/facts/destinationRegion', rule: 'region-of-country', detail: 'is no region of AL' },
+      ]);
+    });
+
     test.each([
       ['#/destinationRegion', { destinationCountry: 'RS', destinationRegion: 'RS-KM' }],
       ['#/destinationRegion', { destinationCountry: 'XK', destinationRegion: 'RS-28' }],

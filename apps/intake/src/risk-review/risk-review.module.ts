@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
+import { ApprovalCountResponder } from './approval-count.responder.js';
 import { ReviewReasonsController } from './reasons.controller.js';
 import { ReviewReasonsService } from './reasons.service.js';
 import { RiskReviewConsumer } from './risk-review.consumer.js';
@@ -7,7 +8,7 @@ import { RiskReviewService } from './risk-review.service.js';
 
 @Module({
   imports: [CaseStateModule],
-  controllers: [RiskReviewConsumer, ReviewReasonsController],
+  controllers: [RiskReviewConsumer, ReviewReasonsController, ApprovalCountResponder],
   providers: [RiskReviewService, ReviewReasonsService],
 })
 export class RiskReviewModule {}

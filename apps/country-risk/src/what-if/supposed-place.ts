@@ -1,0 +1,19 @@
+import type { Facts } from '@safeguard/contracts';
+
+interface Stated {
+  readonly facts: Facts;
+  readonly destinationCountry?: string | null;
+  readonly destinationRegion?: string | null;
+}
+
+const known = (fact: unknown): string | null => (typeof fact === 'string' && fact !== 'unknown' ? fact : null);
+
+/** The destination is read from the facts, as in a registration. The fields beside the facts override it. */
+export function supposedPlace({ facts, destinationCountry, destinationRegion }: Stated): { country: string | null; region: string | null } {
+  const regionOfFacts = known(facts.destinationRegion);
+  const isOverridden = destinationCountry != null && regionOfFacts?.startsWith(`${destinationCountry}-`) !== true;
+  return {
+    country: destinationCountry ?? known(facts.destinationCountry),
+    region: destinationRegion ?? (isOverridden ? null : regionOfFacts),
+  };
+}
