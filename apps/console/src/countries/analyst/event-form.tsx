@@ -11,6 +11,7 @@ import { useCountries } from '../../shared/ui/countries.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { RegionSelect } from '../../shared/ui/region-select.js';
+import { ChangeImpact } from '../world/change-impact.js';
 
 type Event = components['schemas']['CountryEventDto'];
 export type Entered = components['schemas']['EnteredEventView'] & Pick<Event, 'flag' | 'value'>;
@@ -36,10 +37,13 @@ export function EventForm({ events, onDone, onCancel }: Props) {
       if (slugOf(error) === 'revision-changed') read.set((await events.refetch()).data?.warningsEntered);
     },
   });
+  const preview = api.useMutation('post', '/api/country-events/preview');
+  const { region: typedRegion, until, ...required } = typed;
+  const body = { ...required, ...(typedRegion === '' ? {} : { region: typedRegion }), ...(until === '' ? {} : { until }) } as Event;
+  // A preview is shown only while the form still holds what was previewed.
+  const isPreviewed = JSON.stringify(preview.variables?.body) === JSON.stringify(body);
   const send = async (): Promise<void> => {
-    const { region, until, ...event } = typed;
-    const body = { ...event, ...(region === '' ? {} : { region }), ...(until === '' ? {} : { until }) } as Event;
-    const entered = await record.mutateAsync({ body: { ...body, warningsSeen: read.get()?.[event.country] ?? 0 } });
+    const entered = await record.mutateAsync({ body: { ...body, warningsSeen: read.get()?.[body.country] ?? 0 } });
     read.set(undefined);
     forget();
     onDone({ ...body, ...entered });
@@ -83,6 +87,8 @@ export function EventForm({ events, onDone, onCancel }: Props) {
           <TextInput {...field('source')} required minLength={3} maxLength={300} />
           <TextInput {...field('from')} type="date" required />
           <TextInput {...field('until')} type="date" />
+          <div role="status">{isPreviewed && preview.data !== undefined && <ChangeImpact impact={preview.data} />}</div>
+          {isPreviewed && preview.error !== null && <ProblemNotice error={preview.error} />}
           {record.error !== null && <ProblemNotice error={record.error} isWrite />}
           {slugOf(record.error) === 'revision-changed' && (
             <Anchor component={Link} href={`/countries/${record.variables?.body.country ?? ''}`}>
@@ -92,6 +98,15 @@ export function EventForm({ events, onDone, onCancel }: Props) {
           <Group>
             <Button type="submit" loading={record.isPending}>
               {t('enter')}
+            </Button>
+            <Button
+              variant="default"
+              loading={preview.isPending}
+              onClick={({ currentTarget }) => {
+                if (currentTarget.form?.reportValidity() === true) preview.mutate({ body });
+              }}
+            >
+              {t('event.preview')}
             </Button>
             <Button variant="default" onClick={cancel}>
               {t('cancel')}

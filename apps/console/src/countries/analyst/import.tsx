@@ -11,6 +11,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
+import { ChangeImpact } from '../world/change-impact.js';
 import { Differences, EventDifferences } from './differences.js';
 import { SkippedContent } from './skipped-content.js';
 
@@ -115,6 +116,7 @@ export function Screen() {
             <SkippedContent found={file} />
             {file.status === 'previewed' && (
               <>
+                <ChangeImpact impact={file} />
                 <Touched found={file} />
                 <Lowered lowered={file.lowered} />
                 {file.isLook === false && (

@@ -2,7 +2,15 @@ import type { components } from '../../../shared/api/schema.js';
 
 export type ImpactSum = components['schemas']['ImpactView'];
 
-export const NOTHING: ImpactSum = { open: 0, affected: 0, safeguards: [], levels: {}, next: null };
+export const NOTHING: ImpactSum = {
+  open: 0,
+  affected: 0,
+  changedReturns: 0,
+  suspendedApprovals: 0,
+  safeguards: [],
+  levels: {},
+  next: null,
+};
 
 /** The answer comes in portions; their counts add up. */
 export function added(sum: ImpactSum, portion: ImpactSum): ImpactSum {
@@ -16,6 +24,9 @@ export function added(sum: ImpactSum, portion: ImpactSum): ImpactSum {
   return {
     open: sum.open + portion.open,
     affected: sum.affected + portion.affected,
+    changedReturns: sum.changedReturns + portion.changedReturns,
+    suspendedApprovals:
+      sum.suspendedApprovals === null || portion.suspendedApprovals === null ? null : sum.suspendedApprovals + portion.suspendedApprovals,
     safeguards,
     levels: Object.fromEntries(turns.map((turn) => [turn, (sum.levels[turn] ?? 0) + (portion.levels[turn] ?? 0)])),
     next: portion.next,

@@ -9,6 +9,7 @@ import { useKept } from '../../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
+import { ChangeImpact } from '../change-impact.js';
 import { added, NOTHING } from './impact-sum.js';
 import type { ImpactSum } from './impact-sum.js';
 
@@ -24,13 +25,15 @@ interface Props {
   readonly factor: components['schemas']['FactorView'] | undefined;
 }
 
-function Found({ sum: { open, affected, safeguards, levels } }: { readonly sum: ImpactSum }) {
+function Found({ sum }: { readonly sum: ImpactSum }) {
+  const { open, affected, safeguards, levels } = sum;
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const titleOf = useTitles();
   return (
     <Stack gap="xs" role="status">
       <Text fw={600}>{t('impact.found', { open: format.atMost(open), affected: format.atMost(affected) })}</Text>
+      <ChangeImpact impact={sum} />
       {safeguards.length > 0 && (
         <WideTable label={t('impact')} head={[t('safeguard'), t('impact.gained'), t('impact.lost'), t('impact.changed')]}>
           {safeguards.map(({ code, gained, lost, changed }) => (
