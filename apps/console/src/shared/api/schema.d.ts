@@ -3239,6 +3239,53 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/country-events/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["CountryEventDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ChangeImpactView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/country-events/{eventId}/confirmation": {
         parameters: {
             query?: never;
@@ -14200,6 +14247,7 @@ export interface components {
             importId: string;
             changedCountries: string[];
         };
+        ApprovalCountQuestion: Record<string, never>;
         ApprovalView: {
             revision: number;
             /** Format: date-time */
@@ -14438,6 +14486,12 @@ export interface components {
             confirmed: components["schemas"]["ServiceCode"][];
             uncovered: components["schemas"]["ServiceCode"][];
             partnersAsked: number;
+        };
+        ChangeImpactView: {
+            /** @description Open returns whose review result would change, those in transit through a country included; rounded up to fives */
+            changedReturns: number;
+            /** @description Approvals that would be suspended, rounded up to fives. Any change of result suspends. null: intake did not answer */
+            suspendedApprovals: number | null;
         };
         ChangedPartnerDto: {
             name: string;
@@ -15754,6 +15808,10 @@ export interface components {
             };
         };
         ImpactView: {
+            /** @description Open returns whose review result would change, those in transit through a country included; rounded up to fives */
+            changedReturns: number;
+            /** @description Approvals that would be suspended, rounded up to fives. Any change of result suspends. null: intake did not answer */
+            suspendedApprovals: number | null;
             /** @description Open returns looked at */
             open: number;
             /** @description Of them those that come out otherwise */
@@ -15842,6 +15900,10 @@ export interface components {
             affectedReturns: number;
             /** @description Of them how many to each country, rounded up to fives */
             affectedCountries: components["schemas"]["AffectedCountryView"][];
+            /** @description Open returns whose review result would change, those in transit through a country included; rounded up to fives */
+            changedReturns: number;
+            /** @description Approvals that would be suspended, rounded up to fives. Any change of result suspends. null: intake did not answer */
+            suspendedApprovals: number | null;
             /** @description The first 1000 changes of values */
             differences: components["schemas"]["ValueDifferenceView"][];
             /** @description The first 1000 events that begin, change or end */
