@@ -298,6 +298,8 @@ CREATE TABLE harm_report (
   PRIMARY KEY (case_ref, reported_at)
 );
 
+-- The relay sends whatever the outbox holds. This stops anyone with one database password from sending another service's messages. Exchange
+-- '' addresses a queue by name, for replays; CC and BCC are RabbitMQ's further routing keys.
 ALTER TABLE outbox ADD CONSTRAINT outbox_own_voice CHECK (NOT headers ?| '{CC,BCC}'::text[] AND CASE exchange
   WHEN '' THEN routing_key = 'country-risk.events' ELSE (split_part(routing_key, '.',
   1) = ANY ('{attention,risk-review,country-risk}'::text[])) AND NOT routing_key IS DISTINCT FROM (headers ->> 'cloudEvents:type') END);

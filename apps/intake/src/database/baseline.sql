@@ -39,6 +39,7 @@ CREATE TABLE planned_return (
   CONSTRAINT planned_return_draft CHECK ((submitted_at IS NULL) = (state = 'draft') AND (submitted_at IS NULL) = (revision = 0))
 )
 WITH (fillfactor = 40);
+-- After a first import all returns have one state, which would mislead the planner.
 ALTER TABLE planned_return ALTER state SET (n_distinct = 14);
 CREATE INDEX planned_return_list ON planned_return (organisation, state, return_id);
 CREATE INDEX planned_return_due ON planned_return (next_change_at) WHERE next_change_at IS NOT NULL;
@@ -1146,6 +1147,8 @@ COMMENT ON TABLE retention_clock IS 'Follows the clock of intake in bounded step
 ALTER TABLE consent ADD CONSTRAINT consent_same_case FOREIGN KEY (return_id, person_ref) REFERENCES person(return_id, person_ref) NOT VALID;
 ALTER TABLE stop_end ADD CONSTRAINT stop_end_same_case FOREIGN KEY (return_id, stop_id) REFERENCES stop(return_id, stop_id) NOT VALID;
 ALTER TABLE recheck ADD CONSTRAINT recheck_same_case FOREIGN KEY (return_id, person_ref) REFERENCES person(return_id, person_ref) NOT VALID;
+-- The relay sends whatever the outbox holds. This stops anyone with one database password from sending another service's messages. Exchange
+-- '' addresses a queue by name, for replays; CC and BCC are RabbitMQ's further routing keys.
 ALTER TABLE outbox ADD CONSTRAINT outbox_own_voice CHECK (NOT headers ?| '{CC,BCC}'::text[] AND CASE exchange
   WHEN '' THEN routing_key = 'intake.events' ELSE (split_part(routing_key, '.', 1) = ANY ('{attention,return,evidence-letter}'::text[]))
   AND NOT routing_key IS DISTINCT FROM (headers ->> 'cloudEvents:type') END);

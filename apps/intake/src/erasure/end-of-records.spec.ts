@@ -213,15 +213,6 @@ test('nor does it stay who looked after her, what they found, when she was to la
     return file;
   };
   const before = await gone();
-  // A removal that becomes known when the erasure has begun opens the case again, and somebody has to meet her at that hour.
-  const reopened = await closed(await registered('60-plus'));
-  await intake.post(DPO, `/api/returns/${reopened.caseRef}/erasure`, { reasons: 'The person asked for it, and no claim is pending.' });
-  expect((await intake.act('olga.officer', reopened, 'departure-outside', outside, {})).body).toMatchObject({ state: 'departed-outside' });
-  await intake.outside.query('SELECT erase_contents(erasure_id, NULL, now()) FROM erasure WHERE return_id = $1', [reopened.returnId]);
-  await due();
-  expect(await newest(reopened)).toMatchObject({ destination_country: null });
-  const landing = await intake.outside.query('SELECT scheduled_arrival_at AS at FROM departure WHERE return_id = $1', [reopened.returnId]);
-  expect(landing.rows).toEqual([{ at: new Date(scheduledArrivalAt) }]);
   const since = await gone();
   await said(since, 2);
   for (const [file, harms] of [

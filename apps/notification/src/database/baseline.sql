@@ -259,6 +259,8 @@ CREATE TABLE partner_out (
   said_at timestamptz NOT NULL
 );
 
+-- The relay sends whatever the outbox holds. This stops anyone with one database password from sending another service's messages. Exchange
+-- '' addresses a queue by name, for replays; CC and BCC are RabbitMQ's further routing keys.
 ALTER TABLE outbox ADD CONSTRAINT outbox_own_voice CHECK (NOT headers ?| '{CC,BCC}'::text[] AND CASE exchange
   WHEN '' THEN routing_key = 'notification.events' ELSE (split_part(routing_key, '.', 1) = ANY ('{attention,alert,organisation}'::text[]))
   AND NOT routing_key IS DISTINCT FROM (headers ->> 'cloudEvents:type') END);

@@ -481,6 +481,8 @@ CREATE TABLE partner_word (
 );
 CREATE INDEX partner_word_of_case ON partner_word (case_ref);
 
+-- The relay sends whatever the outbox holds. This stops anyone with one database password from sending another service's messages. Exchange
+-- '' addresses a queue by name, for replays; CC and BCC are RabbitMQ's further routing keys.
 ALTER TABLE outbox ADD CONSTRAINT outbox_own_voice CHECK (NOT headers ?| '{CC,BCC}'::text[] AND CASE exchange
   WHEN '' THEN routing_key = 'reintegration-partner.events'
   ELSE (split_part(routing_key, '.', 1) = ANY ('{attention,support,arrival,follow-up,concern,letter}'::text[]))

@@ -1,5 +1,6 @@
 -- The tables of data format 1. Do not edit: change tables with a file in migrations/.
 
+-- Written in the transaction of the action. A single leader numbers and signs the entries later.
 CREATE TABLE audit_entry (
   audit_entry_id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   recorded_at timestamptz NOT NULL,
@@ -21,6 +22,7 @@ CREATE TABLE audit_pending (
 WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 2000, autovacuum_vacuum_insert_threshold = -1,
   autovacuum_analyze_scale_factor = 0, autovacuum_analyze_threshold = 100000);
 
+-- Keeps the hashed bytes beside the entry, so that the verifier can say what was changed.
 CREATE TABLE audit_leaf (
   leaf_index bigint PRIMARY KEY,
   audit_entry_id bigint NOT NULL CONSTRAINT audit_leaf_once UNIQUE,
@@ -28,6 +30,7 @@ CREATE TABLE audit_leaf (
   entry bytea NOT NULL CONSTRAINT audit_leaf_entry CHECK (octet_length(entry) >= 1 AND octet_length(entry) <= 65535)
 );
 
+-- Full tiles only. `above` holds the inner hashes, so that a proof need not hash the tile again.
 CREATE TABLE audit_tile (
   level smallint NOT NULL,
   tile_index bigint NOT NULL,

@@ -1,5 +1,6 @@
 -- The tables of data format 1. Do not edit: change tables with a file in migrations/.
 
+-- Nearly empty and always busy, so it is vacuumed by row count. Bodies stay uncompressed in their row, because they are deleted at once.
 CREATE TABLE outbox (
   outbox_id uuid PRIMARY KEY,
   exchange text NOT NULL,

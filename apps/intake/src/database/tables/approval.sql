@@ -1,3 +1,5 @@
+-- Triggers of one kind fire in alphabetical order. Those that place holds are named to fire before approval_cleared, the approval guard
+-- (functions/approval/refuse_uncleared_approval.sql).
 CREATE TRIGGER approval_a_holds BEFORE INSERT ON approval FOR EACH ROW EXECUTE FUNCTION hold_before_signature();
 CREATE TRIGGER approval_a_holds_with_family BEFORE INSERT ON approval FOR EACH ROW WHEN (new.kind <> 'carried')
   EXECUTE FUNCTION hold_with_family();

@@ -23,6 +23,7 @@ GRANT INSERT ON audit_entry TO intake_projections;
 
 GRANT SELECT, USAGE ON SEQUENCE audit_entry_audit_entry_id_seq TO intake_acts, intake_projections, intake_worker;
 
+-- Intake keeps the plan of every function for the session: with row-level security, planning costs far more than running.
 ALTER FUNCTION queue_for_audit_log SET plan_cache_mode = force_generic_plan;
 ALTER FUNCTION refuse_gap SET plan_cache_mode = force_generic_plan;
 ALTER FUNCTION refuse_rewriting SET plan_cache_mode = force_generic_plan;

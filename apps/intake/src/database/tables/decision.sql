@@ -1,3 +1,4 @@
+-- Triggers of one kind fire in alphabetical order. Those that place holds are named to fire before the guard, which then sees the hold.
 CREATE TRIGGER decision_a_holds BEFORE INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'approve')
   EXECUTE FUNCTION hold_before_signature();
 CREATE TRIGGER decision_a_holds_with_family BEFORE INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'approve')

@@ -1,3 +1,5 @@
+-- Triggers of one kind fire in alphabetical order: first restore, index and hold checks, then departure_cleared, which locks the party,
+-- then the journey.
 CREATE TRIGGER departure_a_after_restore BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
   EXECUTE FUNCTION refuse_departure_after_restore();
 CREATE TRIGGER departure_a_awaits_index BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)

@@ -1,3 +1,5 @@
+-- The role that handles requests may not write reviews or confirmations. It may therefore publish only intake's own messages, since a
+-- review that it published would come back to intake's consumers.
 ALTER TABLE outbox ENABLE ROW LEVEL SECURITY;
 CREATE POLICY outbox_count ON outbox FOR SELECT TO intake_acts USING (true);
 CREATE POLICY outbox_say ON outbox FOR INSERT TO intake_acts

@@ -1,3 +1,4 @@
+-- Identities are encrypted, and closed to oversight roles whatever other role the account has.
 ALTER TABLE person_identity ENABLE ROW LEVEL SECURITY;
 CREATE POLICY person_identity_client ON person_identity FOR SELECT TO intake_acts
   USING (

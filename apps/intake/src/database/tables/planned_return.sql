@@ -1,3 +1,6 @@
+-- planned_return_read decides which cases a request may see, and the other tables of a case follow it. Consumers and workers cross
+-- organisations with roles that no HTTP request uses. The restrictive *_for_nobody policies hide everything from those roles if a user's
+-- context is set. The *_no_partner and *_no_monitor policies keep partners and monitors out, whatever a statement asks.
 CREATE TRIGGER planned_return_follows_refusals AFTER UPDATE OF organisation ON planned_return FOR EACH ROW
   WHEN (old.organisation <> new.organisation) EXECUTE FUNCTION follow_handed_refusals();
 CREATE TRIGGER planned_return_holds_later AFTER UPDATE ON planned_return REFERENCING OLD TABLE AS before NEW TABLE AS after

@@ -1,3 +1,5 @@
+-- Orders contain no personal data, and every case's state depends on them. A senior officer's order binds their own authority; a monitor's
+-- can bind any.
 CREATE TRIGGER suspension_order_touches AFTER INSERT ON suspension_order FOR EACH ROW EXECUTE FUNCTION touch_returns_of_order();
 
 ALTER TABLE suspension_order ENABLE ROW LEVEL SECURITY;

@@ -1,3 +1,4 @@
+-- Deletes expired entries and their leaves, in whole tiles of 256. Tiles stay, so proofs still work.
 CREATE FUNCTION end_audit_entries(below bigint) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, public, pg_temp AS $$
 BEGIN

@@ -1,3 +1,4 @@
+-- Refuses to delete an audit entry that is less than ten years old.
 CREATE FUNCTION refuse_early_end() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, public, pg_temp AS $$
 BEGIN

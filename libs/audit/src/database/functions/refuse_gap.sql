@@ -1,3 +1,4 @@
+-- Requires leaves to be numbered without gaps.
 CREATE FUNCTION refuse_gap() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, public, pg_temp AS $$
 DECLARE

@@ -1,3 +1,4 @@
+-- Makes a table append-only, even for its owner. Checkpoints kept elsewhere protect against a superuser.
 CREATE FUNCTION refuse_rewriting() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

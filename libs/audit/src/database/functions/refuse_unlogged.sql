@@ -1,3 +1,4 @@
+-- Lets an entry leave the queue only by entering the log.
 CREATE FUNCTION refuse_unlogged() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, public, pg_temp AS $$
 BEGIN

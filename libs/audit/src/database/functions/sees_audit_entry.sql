@@ -1,3 +1,4 @@
+-- Whether the policies let the caller see an audit entry.
 CREATE FUNCTION sees_audit_entry(entry bigint) RETURNS boolean
 LANGUAGE plpgsql STABLE AS $$
 BEGIN

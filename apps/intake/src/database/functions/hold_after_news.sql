@@ -1,7 +1,0 @@
-CREATE FUNCTION hold_after_news() RETURNS trigger
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
-BEGIN
-  PERFORM public.hold_for_whereabouts(NEW.return_id);
-  RETURN NULL;
-END $$;
-REVOKE ALL ON FUNCTION hold_after_news FROM PUBLIC;

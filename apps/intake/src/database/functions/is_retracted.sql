@@ -1,5 +1,0 @@
-CREATE FUNCTION is_retracted(of_return uuid, of_act uuid) RETURNS boolean
-LANGUAGE sql STABLE SET search_path = public, pg_temp
-RETURN (EXISTS (SELECT FROM act a WHERE ((a.retracts = is_retracted.of_act) AND (a.return_id = is_retracted.of_return))));
-REVOKE ALL ON FUNCTION is_retracted FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION is_retracted TO intake_projections, intake_acts, intake_worker;

@@ -1,7 +1,0 @@
-CREATE FUNCTION note_sealed() RETURNS trigger
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
-BEGIN
-  INSERT INTO public.case_key (return_id, created_at) VALUES (NEW.return_id, public.guard_now()) ON CONFLICT DO NOTHING;
-  RETURN NULL;
-END $$;
-REVOKE ALL ON FUNCTION note_sealed FROM PUBLIC;

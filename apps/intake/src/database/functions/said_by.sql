@@ -1,9 +1,0 @@
-CREATE FUNCTION said_by(paper evidence) RETURNS timestamptz
-LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
-BEGIN
-  RETURN greatest(
-    paper.valid_from::timestamp AT TIME ZONE 'UTC',
-    least(public.filed_at(paper), (paper.valid_from + time '23:59:59.999999') AT TIME ZONE 'UTC')
-  );
-END $$;
-REVOKE ALL ON FUNCTION said_by FROM PUBLIC;

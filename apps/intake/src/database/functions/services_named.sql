@@ -1,4 +1,0 @@
-CREATE FUNCTION services_named(safeguards jsonb) RETURNS text[]
-LANGUAGE sql IMMUTABLE SET search_path = public, pg_temp
-RETURN ARRAY(SELECT DISTINCT s.code FROM (((jsonb_array_elements((services_named.safeguards -> 'residual'::text)) w(safeguard) CROSS JOIN LATERAL jsonb_array_elements(COALESCE(((w.safeguard -> 'residual'::text) -> 'alternatives'::text), '[]'::jsonb)) a(groups)) CROSS JOIN LATERAL jsonb_array_elements(a.groups) g(services)) CROSS JOIN LATERAL jsonb_array_elements_text(g.services) s(code)));
-REVOKE ALL ON FUNCTION services_named FROM PUBLIC;

@@ -1,5 +1,0 @@
-CREATE FUNCTION sees_alert(of_alert uuid, of_group uuid) RETURNS boolean
-LANGUAGE plpgsql STABLE COST 1000 AS $$
-BEGIN
-  RETURN EXISTS (SELECT FROM alert_audience x WHERE x.alert_id IN (of_alert, of_group));
-END $$;

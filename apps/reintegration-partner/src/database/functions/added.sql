@@ -1,8 +1,0 @@
-CREATE FUNCTION added(numbers integer[], month date, first date, last date, more integer) RETURNS integer[]
-LANGUAGE plpgsql IMMUTABLE AS $$
-BEGIN
-  FOR day IN greatest(first - month, 0) + 1..least(last, (month + interval '1 month')::date - 1) - month + 1 LOOP
-    numbers[day] := numbers[day] + more;
-  END LOOP;
-  RETURN numbers;
-END $$;

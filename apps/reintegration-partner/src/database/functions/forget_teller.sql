@@ -1,9 +1,0 @@
-CREATE FUNCTION forget_teller() RETURNS trigger
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
-BEGIN
-  IF EXISTS (SELECT FROM public.erased_case e WHERE e.case_ref = NEW.case_ref) THEN
-    NEW.recorded_for := NULL;
-  END IF;
-  RETURN NEW;
-END $$;
-REVOKE ALL ON FUNCTION forget_teller FROM PUBLIC;

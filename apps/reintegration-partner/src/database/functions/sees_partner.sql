@@ -1,5 +1,0 @@
-CREATE FUNCTION sees_partner(of_partner uuid) RETURNS boolean
-LANGUAGE plpgsql STABLE COST 1000 AS $$
-BEGIN
-  RETURN EXISTS (SELECT FROM partner p WHERE p.partner_id = of_partner);
-END $$;
