@@ -9,13 +9,13 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { isSpecial } from '../facts/special-facts.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
-import type { ActText } from './act-text.js';
+import type { ActText } from '../identity-vault/sealed-values.js';
+import type { ActKind } from './act-kind.js';
 import { actTimeRefusal } from './act-time.js';
 import type { NotBefore } from './act-time.js';
 import { insertAct, insertEffect } from './act.queries.js';
 import type { EffectTable } from './act.queries.js';
 import { actingRole } from './acting-role.js';
-import type { ActKind } from './act-kind.js';
 import { namingOnly } from './named-facts.js';
 import { needsDocument } from './plausible-record.js';
 

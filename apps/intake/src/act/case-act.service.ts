@@ -12,7 +12,6 @@ import type { DerivedCase } from '../planned-return/case-state.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { deriveState } from '../planned-return/return-state.js';
-import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { stopsOf } from '../stop/standing-stops.service.js';
 import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
 import { marksOf } from './marks.service.js';
@@ -65,6 +64,11 @@ export const changedSince = ({ revision }: CaseStanding): Problem =>
 export type Newcomers = (tx: Tx, standing: CaseStanding, now: Date) => Promise<readonly string[]>;
 const nobody: Newcomers = () => Promise.resolve([]);
 
+/** Removes family tracing that the person no longer wants. That takes a revision, so the registration layer implements it. */
+export abstract class TracingEnd {
+  abstract endIfUnwanted(tx: Tx, returnId: string, by: { readonly caller: Caller; readonly right: Act }, at: Date): Promise<void>;
+}
+
 /** The frame of every human act on one case: lock, check what was read, act, derive the state, say what changed; one transaction. */
 @Injectable()
 export class CaseActService {
@@ -72,7 +76,7 @@ export class CaseActService {
     private readonly transactions: Transactions,
     private readonly states: CaseStateService,
     private readonly vault: IdentityVault,
-    private readonly tracing: TracingEndService,
+    private readonly tracing: TracingEnd,
     private readonly clock: Clock,
   ) {}
 

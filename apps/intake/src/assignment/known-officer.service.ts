@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems } from '@safeguard/platform';
-import { equalStandIns, officersAmong } from './account.queries.js';
-import type { StandIn } from './account.queries.js';
+import { equalStandIns, officersAmong } from './known-officer.queries.js';
+import type { StandIn } from './known-officer.queries.js';
 
 /** A case that is given to a mistyped id is nobody's turn. */
 export const UNKNOWN_OFFICER = {

@@ -1,7 +1,7 @@
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
-import { approversOf } from './decision.queries.js';
+import { approversOf } from './own-decision.queries.js';
 
 /** `separation-of-duties` 403: whoever approved the return neither ends a halt nor lifts a safeguard of it (domain reference 2). */
 export async function refuseOwnDecision(tx: Tx, { userId }: Caller, returnId: string, detail: string): Promise<void> {

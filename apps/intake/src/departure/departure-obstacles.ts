@@ -1,9 +1,9 @@
 import { addHours, dayOf, HOUR_MS } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Clearance, GuardCode } from '../clearance/clearance.js';
+import { isAtRisk } from '../clearance/unplanned-stop.js';
+import type { UnplannedStop } from '../clearance/unplanned-stop.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
-import { isAtRisk } from '../journey/route.js';
-import type { UnplannedStop } from '../journey/route.js';
 import { daysToObject, laterOf, objectionWindowWorkingDays } from '../notified/objection-window.js';
 import type { DaysToObject } from '../notified/objection-window.js';
 import type { ApprovalStanding } from '../planned-return/approval-standing.js';

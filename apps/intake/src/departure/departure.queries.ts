@@ -1,6 +1,6 @@
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { UnplannedStop } from '../journey/route.js';
+import type { UnplannedStop } from '../clearance/unplanned-stop.js';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
 import { CUT_SHORT } from './cut-short.js';
 import type { DepartureObstacle, Notification, Recheck } from './departure-obstacles.js';

@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
 import { IsInt, IsOptional, IsString, Max, Min } from 'class-validator';
 import { CaseAnswerDto } from '../act/case-answer.dto.js';
-import type { Identity } from '../person/identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 
 export class EmergencyDto {
   /** What is happening, and why it cannot wait for somebody who may read the identity anyway. */

@@ -10,8 +10,8 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
-import type { Identity } from '../person/identity.js';
 import type { EmergencyDto } from './emergency-access.dto.js';
 import { isEmergencyOpen, openEmergency, openIdentities, partnerMayKnow } from './emergency-access.queries.js';
 

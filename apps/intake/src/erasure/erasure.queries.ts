@@ -2,7 +2,7 @@ import { FACTS_LEFT_UNLINKED } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
-import type { SealedText } from '../act/act-text.js';
+import type { SealedText } from '../identity-vault/sealed-values.js';
 
 export interface PendingErasure {
   readonly erasureId: string;

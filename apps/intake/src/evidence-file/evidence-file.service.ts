@@ -10,6 +10,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import type { FileSecret } from '../identity-vault/sealed-values.js';
 import { CaseVaults } from './case-vaults.service.js';
 import {
   alreadyThere,
@@ -28,7 +29,7 @@ import type { FileKind } from './file-kind.js';
 import { FileDamaged, openFile } from './file-seal.js';
 import { FileStore } from './file-store.js';
 import { placeOf } from './filing.js';
-import type { FiledBy, FiledFile, FilePage, FileSecret, FileTarget, FileView } from './filing.js';
+import type { FiledBy, FiledFile, FilePage, FileTarget, FileView } from './filing.js';
 import { ReceivedFiles } from './received-files.service.js';
 import type { ReceivedFile } from './received-files.service.js';
 import { isOwnFile, mayRefile } from './whose-file.js';

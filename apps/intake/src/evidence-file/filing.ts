@@ -65,10 +65,3 @@ export interface FilePage {
 /** Where the key of a file belongs among what is sealed of a case. */
 export const placeOf = (fileId: string, isApart: boolean): `file:${string}` | `report:${string}` =>
   isApart ? `report:${fileId}` : `file:${fileId}`;
-
-/** What is sealed with the key of a case about a file of it. */
-export interface FileSecret {
-  /** base64 */
-  readonly key: string;
-  readonly name?: string;
-}

@@ -1,6 +1,6 @@
 import type { Facts, TravelWindow } from '@safeguard/contracts';
+import type { SealedRequest } from '../identity-vault/sealed-values.js';
 import { isForPlan, madeForNow } from '../planned-return/made-for-place.js';
-import type { SealedRequest } from './request-status.js';
 
 /** Left to users by ISO 3166: no country has it. */
 const NOWHERE = 'ZZ';

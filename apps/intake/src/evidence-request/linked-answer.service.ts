@@ -13,6 +13,7 @@ import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
+import type { SealedRequest } from '../identity-vault/sealed-values.js';
 import { FieldReading } from '../planned-return/field-reading.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
@@ -25,7 +26,7 @@ import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
 import type { AskedRecord, FieldMessage, FilledIn, PageField, PageMessage } from './request-page.js';
 import { isHandedOver, linkRefusal } from './request-status.js';
-import type { LinkedRequest, SealedRequest } from './request-status.js';
+import type { LinkedRequest } from './request-status.js';
 import { linked, SignedLinks } from './signed-links.service.js';
 
 export interface Page {

@@ -1,6 +1,5 @@
 import { DAY_MS, dayOf } from '@safeguard/contracts';
-import type { LinkedKind, LinkedRole, TravelWindow } from '@safeguard/contracts';
-import type { MadeFor } from '../planned-return/made-for-place.js';
+import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 
 export const REQUEST_STATUSES = ['open', 'overdue', 'expired', 'answered', 'ended'] as const;
 export type RequestStatus = (typeof REQUEST_STATUSES)[number];
@@ -9,20 +8,6 @@ export type RequestStatus = (typeof REQUEST_STATUSES)[number];
 export interface LinkedRequest {
   readonly requestId: string;
   readonly linkNumber: number;
-}
-
-/** What is sealed of a request: whom it concerns, in words that the issuer knows (each sealed for its person), and where its links are sent. */
-export interface SealedRequest {
-  readonly email: string;
-  readonly persons: readonly { readonly personRef: string; readonly label: string }[];
-  /** Who was on the return when it was asked; older requests do not say. */
-  readonly onFile?: readonly string[];
-  /** Where the return led then, by which way and with which escort; older requests do not say. */
-  readonly madeFor?: MadeFor;
-  /** The travel window then, null where there was none; older requests do not say. */
-  readonly plannedFor?: TravelWindow | null;
-  /** Which partner of the directory was asked, by the word of whoever asked. */
-  readonly partnerId?: string | null;
 }
 
 /** A request as it is stored. */

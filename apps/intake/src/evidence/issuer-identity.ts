@@ -1,5 +1,5 @@
 import { inLatin } from '../identity-vault/name-sounds.js';
-import type { Issuer } from './read-evidence.js';
+import type { Issuer } from '../identity-vault/sealed-values.js';
 
 /**
  * What tells one issuer from another, however it was written: the register number, else the name with its body. Only a keyed

@@ -15,17 +15,9 @@ import {
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
 import { usualEnd } from '../facts/evidence-in-force.js';
-import type { FieldReading } from '../planned-return/field-reading.js';
+import type { Issuer } from '../identity-vault/sealed-values.js';
 import { PERSON_KEY } from '../person/read-persons.js';
-
-/** Who issued it, by name: personal data of a third person, sealed with the case and in no message. */
-export interface Issuer {
-  readonly name?: string;
-  readonly organisation?: string;
-  readonly registerNumber?: string;
-  /** In the directory of partners. No personal data: it is kept in the clear too, and asked about at every signature (ADR 0042). */
-  readonly partnerId?: string;
-}
+import type { FieldReading } from '../planned-return/field-reading.js';
 
 export interface EvidenceInput {
   readonly kind: EvidenceKind;

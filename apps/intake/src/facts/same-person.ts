@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inLatin, runsOf, soundsOf, spellingsOf, wordsIn } from '../identity-vault/name-sounds.js';
 import type { Run } from '../identity-vault/name-sounds.js';
-import type { Identity, PersonName, PersonNumber } from '../person/identity.js';
+import type { Identity, PersonName, PersonNumber } from '../identity-vault/sealed-values.js';
 
 /**
  * Whether an identity says of the same person what it said before. Contact and place of birth may be corrected; another name,

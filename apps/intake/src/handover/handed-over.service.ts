@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import { cleared } from '../act/raised.js';
 import { deletionAlert } from '../person/withdrawal-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { handedAbroad, handedTo, noteRefusedCopies, readersAmong } from './handover.queries.js';
+import { handedAbroad, handedTo, noteRefusedCopies, readersAmong } from './handed-over.queries.js';
 
 /** Tells whoever has read the handover to delete it; with `persons`, what it said of these. */
 export async function handoverOver(

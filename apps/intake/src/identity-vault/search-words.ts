@@ -1,6 +1,6 @@
-import type { Identity } from '../person/identity.js';
 import { asSeen, inLatin, looseSoundOf, MOST_JOINED, MOST_NAME_WORDS, readingsOf, runsOf, soundOf, wordsIn } from './name-sounds.js';
 import type { Name } from './name-sounds.js';
+import type { Identity } from './sealed-values.js';
 
 /** A compound of the blind index as it is stored. */
 export interface SearchToken extends Omit<Compound, 'text'> {

@@ -4,11 +4,12 @@ import { preparedRegistration } from '../planned-return/new-registration.js';
 import type { ReferredPerson } from '../planned-return/new-registration.js';
 import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
+import type { Hint } from '../planned-return/registration-rows.js';
 import { finishEvent, keepsNothing } from './htcds-columns.js';
-import type { Header } from './import-columns.js';
 import { columnNamed, isSurelyHeader } from './import-columns.js';
+import type { Header } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
-import type { CellProblem, Column, Hint, ReadCell } from './row-draft.js';
+import type { CellProblem, Column, ReadCell } from './row-draft.js';
 
 /** A row that may be registered. */
 export interface AcceptedRow {

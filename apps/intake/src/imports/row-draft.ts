@@ -1,14 +1,7 @@
 import type { FactName, FactValue, FieldProblem } from '@safeguard/contracts';
+import type { Hint } from '../planned-return/registration-rows.js';
 import { cellKey, codesIn, isDoubted } from './import-codes.js';
 import type { CodeTable } from './import-codes.js';
-
-/** What a cell says that is no finding: somebody has to ask (domain reference 4.1, import rules: yes or "maybe", never a reassuring `no`). */
-export interface Hint {
-  readonly fact: FactName | 'referral' | 'services' | 'notes';
-  /** A code or a date of the file, never free text about the person. */
-  readonly says: string;
-  readonly column: string;
-}
 
 /** A cell that breaks a rule; the detail never quotes it. */
 export interface CellProblem {

@@ -1,4 +1,5 @@
-import { isAtRisk, routeRefusals } from './route.js';
+import { isAtRisk } from '../clearance/unplanned-stop.js';
+import { routeRefusals } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
 
 const route: Route = { countries: ['AT', 'AT', 'TR', 'NG', 'NG'], region: 'NG-ED', firstDay: '2026-05-04', lastDay: '2026-05-05' };

@@ -1,4 +1,4 @@
-import { countryOfRegion, dayOf, regionContains } from '@safeguard/contracts';
+import { countryOfRegion, dayOf } from '@safeguard/contracts';
 import type { ToldLeg } from './itinerary.js';
 
 /** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */
@@ -33,16 +33,6 @@ export function routeOf(legs: readonly ToldLeg[]): Route | null {
 
 /** Where each leg but the last ends: the region, or the country where none is said. */
 export const stopsOf = (legs: readonly ToldLeg[]): string[] => legs.slice(0, -1).map(({ toRegion, toCountry }) => toRegion ?? toCountry);
-
-/** A stop and a place of risk, of which the latest travel plan (EV-22) did not know both. Where no region was reviewed, the end is a stop too. */
-export interface UnplannedStop {
-  readonly stop: string;
-  readonly place: string;
-}
-
-/** Whether the stop lies in that place, or may. */
-export const isAtRisk = ({ stop, place }: UnplannedStop): boolean =>
-  stop.includes('-') ? regionContains(place, stop) !== 'no' : place.startsWith(stop) || countryOfRegion(place) === stop;
 
 /**
  * Does it end where it was found safe to return to, and pass only where somebody looked? Elsewhere traffickers may wait, or a border

@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import type { SealedText } from '../act/act-text.js';
+import type { SealedText } from '../identity-vault/sealed-values.js';
 import type { Told } from './decision-to-tell.js';
 
 /** What those who signed a decision wrote for the person, in the order in which they signed. */

@@ -5,14 +5,14 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
-import { raised, subjectOf } from '../act/raised.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { INVITED_ROLES } from './access.dto.js';
 import type { AccessListView, InvitationDto } from './access.dto.js';
-import { endAccess, endRequestsTo, grantAccess, isLetInElsewhere, listAccess } from './person.queries.js';
+import { endAccess, endRequestsTo, grantAccess, isLetInElsewhere, listAccess } from './access.queries.js';
 
 /** Who speaks for the person against the authority. */
 const SPEAKING_FOR: readonly string[] = ['representative', 'guardian'];

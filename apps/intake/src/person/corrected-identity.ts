@@ -1,4 +1,4 @@
-import type { Identity } from './identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 
 /** Stated together: filled up from the file, somebody else's name would pass with her birth date and passport. */
 const WHO = ['names', 'birthDate', 'numbers', 'documents'] as const;

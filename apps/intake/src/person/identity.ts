@@ -1,44 +1,9 @@
 import { isCountryCode, isDay } from '@safeguard/contracts';
 import { isPartialDay } from '../facts/age.js';
-import type { PartialDay } from '../facts/age.js';
 import { MOST_NAME_WORDS, soundsOf } from '../identity-vault/name-sounds.js';
+import { NAME_KINDS } from '../identity-vault/sealed-values.js';
+import type { Contact, Identity, PersonName, PersonNumber } from '../identity-vault/sealed-values.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
-
-export const NAME_KINDS = ['official', 'known-as', 'former'] as const;
-
-export interface PersonName {
-  readonly kind?: (typeof NAME_KINDS)[number];
-  readonly given?: string;
-  readonly family?: string;
-  readonly full?: string;
-}
-
-/** A number or a document that names a person. */
-export interface PersonNumber {
-  readonly kind: string;
-  readonly number: string;
-  readonly country?: string;
-  readonly validUntil?: string;
-}
-
-export interface Contact {
-  readonly emails?: readonly string[];
-  readonly phones?: readonly string[];
-  readonly address?: string;
-  /** How to reach the person without putting her or him in danger. */
-  readonly safeWay?: string;
-}
-
-/** F-ID-12, class A: kept sealed in intake, in no message, log, error or audit entry. May be empty, partial, or in doubt. */
-export interface Identity {
-  readonly names?: readonly PersonName[];
-  readonly birthDate?: PartialDay;
-  readonly birthPlace?: string;
-  readonly numbers?: readonly PersonNumber[];
-  readonly documents?: readonly PersonNumber[];
-  readonly contact?: Contact;
-  readonly inDoubt?: boolean;
-}
 
 /** Enough to find and to call somebody. */
 export const NAMES_AND_CONTACT = ['names', 'contact'] as const satisfies readonly (keyof Identity)[];

@@ -1,9 +1,9 @@
 import { FACTS } from '@safeguard/contracts';
 import { ageBandOn, possibleDays } from '../facts/age.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
 import { readIdentity } from './identity.js';
-import type { Identity } from './identity.js';
 
 /** A person as a request states her: new where `personRef` is absent. `key` lets evidence of the same request name a new person. */
 export interface PersonInput {

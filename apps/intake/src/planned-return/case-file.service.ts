@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
-import type { Identity } from '../person/identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import { loadCurrentCase, loadCurrentCases, sealedReasons } from './current-case.queries.js';
 import type { StoredCase } from './current-case.queries.js';
 import type { CaseFile } from './next-revision.js';

@@ -1,7 +1,7 @@
 import { concerns } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, TravelWindow } from '@safeguard/contracts';
 import { mayBeAgain } from '../facts/same-person.js';
-import type { Identity } from '../person/identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import { signedInDoubt } from './doubted-will.js';
 import type { Doubted } from './doubted-will.js';
 import type { Filing, Paper } from './her-papers.js';

@@ -1,16 +1,7 @@
 import { regionContains } from '@safeguard/contracts';
 import type { Facts, TravelWindow } from '@safeguard/contracts';
 import { ownCountriesPassed } from '../facts/contradictions.js';
-
-/** Where a return led when a record came onto its file, or first led afterwards; null: nobody has said. */
-export interface MadeFor {
-  readonly country: string | null;
-  readonly region: string | null;
-  /** As it was then: a paper on the journey is for the countries on the way that were known, an assessment (EV-01) for her own among them. */
-  readonly transit: readonly string[] | null;
-  /** Of a paper on the journey: the strongest escort that was planned then or since, as the paper may have asked for it. */
-  readonly escort?: string | null;
-}
+import type { MadeFor } from '../identity-vault/sealed-values.js';
 
 export interface MadeForPlan {
   /** Of a paper on the journey: the travel window that it was made for; null where there was none. */

@@ -1,6 +1,6 @@
 import type { EvidenceKind, EvidenceRecord } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
-import type { Identity } from '../person/identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import { mayBeRepeated } from './asked-anew.js';
 import { FieldReading } from './field-reading.js';
 import { identitiesKept, nextRevision } from './next-revision.js';

@@ -8,8 +8,8 @@ import { neededUntil } from '../facts/evidence-in-force.js';
 import { gainsDocument, isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { isWarning, statementsIn } from '../facts/warnings.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 import { correctedIdentity } from '../person/corrected-identity.js';
-import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
 import {
@@ -22,10 +22,10 @@ import {
   outgrown,
   SAID_OF_ALL,
 } from './asked-anew.js';
-import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
-import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
+import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
+import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { bringsChildOrPlace, concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
 import type { NewDanger, Situated } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';

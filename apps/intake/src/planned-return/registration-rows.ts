@@ -1,9 +1,8 @@
-import type { Channel } from '@safeguard/contracts';
+import type { Channel, FactName } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { base64 } from '../identity-vault/case-seal.js';
 import type { CaseSeal } from '../identity-vault/case-seal.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
-import type { Hint } from '../imports/row-draft.js';
 import type { ReferredPerson } from './new-registration.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
@@ -233,4 +232,12 @@ const EMPTY: RegistrationRows = {
 export function mergedRows(all: readonly RegistrationRows[]): RegistrationRows {
   const names = Object.keys(EMPTY) as (keyof RegistrationRows)[];
   return Object.fromEntries(names.map((name) => [name, all.flatMap((rows) => rows[name])])) as unknown as RegistrationRows;
+}
+
+/** What a cell says that is no finding: somebody has to ask (domain reference 4.1, import rules: yes or "maybe", never a reassuring `no`). */
+export interface Hint {
+  readonly fact: FactName | 'referral' | 'services' | 'notes';
+  /** A code or a date of the file, never free text about the person. */
+  readonly says: string;
+  readonly column: string;
 }

@@ -18,7 +18,6 @@ import {
 import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../identity-vault/identity-vault.service.js';
-import type { Hint } from '../imports/row-draft.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { registrationAlerts } from './case-alerts.js';
 import { newCaseStanding } from './case-standing.js';
@@ -29,7 +28,7 @@ import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 import { loggedRecord } from './recorded-digest.js';
 import { mergedRows, needsKey, registrationRows } from './registration-rows.js';
-import type { RegistrationRows } from './registration-rows.js';
+import type { Hint, RegistrationRows } from './registration-rows.js';
 import { heldReturns, insertRegistrations, ownParties, submitDraftRows } from './registration.queries.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';

@@ -1,7 +1,7 @@
 import type { FactName, Facts } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import type { UnplannedStop } from '../journey/route.js';
+import type { UnplannedStop } from '../clearance/unplanned-stop.js';
 
 /** The facts of the last revision in which she agreed that the authorities of the destination are told (F-CO-09). */
 export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts | undefined> {

@@ -10,16 +10,15 @@ import {
 } from '@safeguard/contracts';
 import type { Facts, OverallLevel, ReturnState, ServiceCode } from '@safeguard/contracts';
 import type { PersonShown } from '../facts/who-may-set.js';
-import type { Issuer } from '../evidence/read-evidence.js';
+import type { Identity, Issuer } from '../identity-vault/sealed-values.js';
 import { CONSENT_NOTES } from '../person/consent-facts.js';
 import type { ConsentNote } from '../person/consent-facts.js';
-import type { Identity } from '../person/identity.js';
+import { EARLIER_OUTCOMES } from '../same-person/earlier-file.js';
+import type { EarlierOutcome, RelatedFile } from '../same-person/earlier-file.js';
 import { HALTS } from './case-standing.js';
 import type { Halt } from './case-standing.js';
 import { TURNS } from './whose-turn.js';
 import type { Turn, TurnAbout } from './whose-turn.js';
-import { EARLIER_OUTCOMES } from '../same-person/earlier-file.js';
-import type { EarlierOutcome, RelatedFile } from '../same-person/earlier-file.js';
 
 /** What is answered about returns. Bodies that are sent: `planned-return.dto.ts`. */
 const DAY = { format: 'date', type: String } as const;

@@ -6,14 +6,14 @@ import { CONSENT_CODES } from '../person/consent-facts.js';
 import type { ConsentNote } from '../person/consent-facts.js';
 import { sameCountry } from '../person/same-country.js';
 import type { RelatedFile } from '../same-person/earlier-file.js';
+import type { Doubt } from './doubted-will.js';
+import type { MadeForPlan } from './made-for-place.js';
 import { ACTS_IN_PERSON, ACTS_TODAY } from './narrowing.js';
+import type { NewDanger } from './new-danger.js';
 import { presentSince, revisedAt } from './present-since.js';
+import { DOUBTS_SO_FAR, MADE_FOR, NEW_DANGERS } from './revision-history-sql.js';
 import type { TurnAbout } from './whose-turn.js';
 import type { NextStep } from './your-turn.js';
-import { DOUBTS_SO_FAR, MADE_FOR, NEW_DANGERS } from './current-case.queries.js';
-import type { Doubt } from './doubted-will.js';
-import type { NewDanger } from './new-danger.js';
-import type { MadeForPlan } from './made-for-place.js';
 
 /** From now on only what happens later is new to this account. */
 export async function keepLook(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
+import type { TracingEnd } from '../act/case-act.service.js';
 import { BareRevisionService } from '../planned-return/bare-revision.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
@@ -8,7 +9,7 @@ import { addsUnwantedTracing } from './service-choice.queries.js';
 
 /** Takes family tracing off a return whose person no longer wants it. */
 @Injectable()
-export class TracingEndService {
+export class TracingEndService implements TracingEnd {
   constructor(
     private readonly bare: BareRevisionService,
     private readonly states: CaseStateService,

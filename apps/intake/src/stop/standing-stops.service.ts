@@ -3,6 +3,7 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { standingStops } from './stop.queries.js';
 import type { StandingStop } from './stop.queries.js';
 
+export { standingStops };
 export type { StandingStop };
 
 /** Most cases have no halt, and nothing is asked for those. */

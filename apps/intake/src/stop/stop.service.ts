@@ -10,7 +10,7 @@ import { refuseOwnHalt } from '../decision/own-decision.service.js';
 import { haltedOnTheWay } from '../planned-return/case-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { StopDto, StopEndDto } from './stop.dto.js';
-import { standingStops } from './stop.queries.js';
+import { standingStops } from './standing-stops.service.js';
 
 const missing = (standing: CaseStanding, stopId: string, at: Date): object =>
   raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });

@@ -3,7 +3,7 @@ import { LANGUAGES } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
 import { CommaSeparated } from '@safeguard/platform';
 import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsUUID } from 'class-validator';
-import type { Identity } from '../person/identity.js';
+import type { Identity } from '../identity-vault/sealed-values.js';
 
 export class SubjectExportQuery {
   /** Other files that are about the same person, separated by commas: whoever asks has made sure of it. */

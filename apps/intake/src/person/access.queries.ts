@@ -1,0 +1,44 @@
+import type { Tx } from '@safeguard/persistence';
+import type { Access } from './access.js';
+
+/** Invited again, an ended invitation begins anew. */
+export async function grantAccess(tx: Tx, returnId: string, userId: string, role: string, by: string, at: Date): Promise<void> {
+  await tx.query(
+    `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, $2, $3, $4, $5)
+     ON CONFLICT (return_id, user_id, role) DO UPDATE SET ended_at = NULL`,
+    [returnId, userId, role, at, by],
+  );
+}
+
+/** Whether there was an invitation to end. */
+export async function endAccess(tx: Tx, returnId: string, userId: string, role: string, at: Date): Promise<boolean> {
+  const ended = await tx.query<[unknown, number]>(
+    'UPDATE case_access SET ended_at = $4 WHERE return_id = $1 AND user_id = $2 AND role = $3 AND ended_at IS NULL',
+    [returnId, userId, role, at],
+  );
+  return ended[1] > 0;
+}
+
+/** A request goes to an address, not to an account: any that was made of these roles may be with whoever is shown out. Answers those it ended. */
+export async function endRequestsTo(tx: Tx, returnId: string, issuerRoles: readonly string[], at: Date): Promise<string[]> {
+  const [ended] = await tx.query<[{ requestId: string }[], number]>(
+    `UPDATE evidence_request SET ended_at = $3, shown_out = true
+      WHERE return_id = $1 AND issuer_role = ANY ($2) AND answered_at IS NULL AND ended_at IS NULL RETURNING evidence_request_id AS "requestId"`,
+    [returnId, issuerRoles, at],
+  );
+  return ended.map(({ requestId }) => requestId);
+}
+
+export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
+  return tx.query<Access[]>(
+    `SELECT user_id AS "userId", role, granted_at AS "grantedAt", has_come_in(return_id, user_id) AS "hasComeIn"
+       FROM case_access WHERE return_id = $1 AND ended_at IS NULL ORDER BY role, user_id`,
+    [returnId],
+  );
+}
+
+/** Whether this account looks after somebody in another open case, of whichever authority. */
+export async function isLetInElsewhere(tx: Tx, returnId: string, userId: string): Promise<boolean> {
+  const rows = await tx.query<{ elsewhere: boolean }[]>('SELECT is_let_in_elsewhere($2, $1) AS elsewhere', [returnId, userId]);
+  return rows[0]?.elsewhere ?? true;
+}
