@@ -1,5 +1,5 @@
-import { Module } from '@nestjs/common';
-import type { DynamicModule } from '@nestjs/common';
+import { Logger, Module } from '@nestjs/common';
+import type { DynamicModule, OnModuleInit } from '@nestjs/common';
 import { AuditLogModule } from '@safeguard/audit';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { MessagingModule } from '@safeguard/messaging';
@@ -25,12 +25,17 @@ import { KeyStoreModule } from './key-store/key-store.module.js';
 import { authoritiesOf } from './planned-return/authorities.queries.js';
 import { RegistrationModule } from './planned-return/registration.module.js';
 import { RiskReviewModule } from './risk-review/risk-review.module.js';
+import { PROCESS_RULES } from './rules/process-rules.js';
 import { StatisticsModule } from './statistics/statistics.module.js';
 import { SubjectExportModule } from './subject-export/subject-export.module.js';
 import { SupportModule } from './support/support.module.js';
 
 @Module({})
-export class IntakeModule {
+export class IntakeModule implements OnModuleInit {
+  onModuleInit(): void {
+    new Logger('Intake').log({ digest: PROCESS_RULES.digest }, 'process rules loaded');
+  }
+
   static forRoot(config: IntakeConfig): DynamicModule {
     registerConstraintProblems(CONSTRAINT_PROBLEMS);
     const files = EvidenceFileModule.forRoot(config);

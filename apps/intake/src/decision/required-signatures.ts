@@ -1,4 +1,5 @@
 import type { OverallLevel, Role } from '@safeguard/contracts';
+import { matches, PROCESS_RULES } from '../rules/process-rules.js';
 
 /** What the number and rank of signatures follow from (domain reference 7.4, G-01). */
 export interface DecisionWeight {
@@ -18,24 +19,12 @@ export interface RequiredSignatures {
 }
 
 const OFFICERS: readonly Role[] = ['officer', 'senior-officer'];
-const SENIORS: readonly Role[] = ['senior-officer'];
 
-/**
- * Who must sign an approval (domain reference 2, 7.4). `critical` takes two seniors; `high`, a child's case and a case
- * with a lifted safeguard or a refusal take an officer and a different senior; all others one entitled officer.
- */
+/** Who must sign an approval, by the table in `rules/process.yaml`. SQL counterpart: `account_signature_obstacles`. */
 export function requiredSignatures(weight: DecisionWeight): RequiredSignatures {
-  switch (weight.level) {
-    case 'critical':
-      return { first: SENIORS, second: SENIORS };
-    case 'high':
-      return { first: OFFICERS, second: SENIORS };
-    case 'standard':
-    case 'elevated':
-      return { first: OFFICERS, second: weight.child || weight.lifted || weight.refused ? SENIORS : [] };
-    default:
-      return weight.level satisfies never;
-  }
+  const row = PROCESS_RULES.signatures.find((each) => matches(each.for, weight));
+  if (row === undefined) throw new Error(`no signature rule for level ${weight.level}`);
+  return { first: row.first, second: row.second };
 }
 
 export type SigningStep = 'first' | 'second' | 'reconfirmation';

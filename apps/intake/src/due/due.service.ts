@@ -4,14 +4,15 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
-import { RetentionClock } from '../key-store/retention-clock.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { RetentionClock } from '../key-store/retention-clock.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
 import type { Among } from './due.queries.js';
 
 const BATCH = 200;
-const DRAFT_IDLE_DAYS = 30;
+const DRAFT_IDLE_DAYS = PROCESS_RULES.retention.draft.days;
 
 /** What happens because time passes: reviews and evidence end, signatures lapse, alerts fall due, drafts go. */
 @Injectable()

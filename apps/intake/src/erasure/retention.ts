@@ -1,10 +1,9 @@
 import { addMonths } from '@safeguard/contracts';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 
-/** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while something holds the file (`retention_holds`). */
-const FILE_KEPT_MONTHS = 12;
-const REPORTS_KEPT_MONTHS = 6;
-/** Reviews, decisions and acts, pseudonymous. */
-export const RECORD_KEPT_MONTHS = 120;
+const FILE_KEPT_MONTHS = PROCESS_RULES.retention.file.months;
+const REPORTS_KEPT_MONTHS = PROCESS_RULES.retention.healthReports.months;
+export const RECORD_KEPT_MONTHS = PROCESS_RULES.retention.record.months;
 /** Fewer cases alike are a small cell: who knows one of them from outside would find the rest of what is on file. */
 export const CROWD = 5;
 

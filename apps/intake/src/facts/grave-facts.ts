@@ -1,23 +1,13 @@
 import type { FactName, Facts } from '@safeguard/contracts';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import { isAboutSame, onePerFact } from './warnings.js';
-import type { StatementOnRecord, Statement } from './warnings.js';
+import type { Statement, StatementOnRecord } from './warnings.js';
 
 const YES = ['yes'];
 
-/** RF-01 to RF-06. */
-export const GRAVE_FACTORS = {
-  traffickersAtDestination: YES,
-  threatsReceived: YES,
-  familyInvolved: YES,
-  retrafficked: YES,
-  honourViolenceRisk: YES,
-  partnerViolenceRisk: YES,
-  criminalisationRisk: YES,
-} satisfies Partial<Record<FactName, readonly string[]>>;
-
 /** Ours. The grave factors, coercion, and the claims, orders and findings behind the absolute bars. */
 export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>> = {
-  ...GRAVE_FACTORS,
+  ...PROCESS_RULES.newRisks.groups.graveFactors,
   coercionSigns: YES,
   realRiskOfHarm: YES,
   identificationStatus: ['not-started', 'indicators-noted', 'reasonable-grounds'],

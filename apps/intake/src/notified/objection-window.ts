@@ -1,14 +1,12 @@
 import { addWorkingDays, instantOf, localTime, nextDay, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { DecisionWeight } from '../decision/required-signatures.js';
+import { matches, PROCESS_RULES } from '../rules/process-rules.js';
 
-/** T-08 (ours; effective remedy, ECHR 13 and RD 13): working days between being told of an approval and departure. */
-export const OBJECTION_WINDOW_WORKING_DAYS = { usual: 5, long: 10 } as const;
-
-/** The long window goes with `high`, `critical`, a child and a lift. */
-export function objectionWindowWorkingDays({ level, child, lifted }: Omit<DecisionWeight, 'refused'>): number {
-  const long = child || lifted || level === 'high' || level === 'critical';
-  return long ? OBJECTION_WINDOW_WORKING_DAYS.long : OBJECTION_WINDOW_WORKING_DAYS.usual;
+/** T-08: working days between the notification of an approval and departure. SQL counterpart: `days_to_object`. */
+export function objectionWindowWorkingDays(weight: Omit<DecisionWeight, 'refused'>): number {
+  const { usual, long, longFor } = PROCESS_RULES.objectionPeriod;
+  return matches(longFor, weight) ? long : usual;
 }
 
 export interface DaysToObject {

@@ -1,102 +1,34 @@
 import { countryOfRegion, UNDER_18 } from '@safeguard/contracts';
-import type { CodedPerson, EvidenceKind, FactName, Facts, FieldProblem } from '@safeguard/contracts';
-import { GRAVE_FACTORS } from '../facts/grave-facts.js';
+import type { CodedPerson, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { PROCESS_RULES } from '../rules/process-rules.js';
+import type { RiskName, Risks } from '../rules/process-rules.js';
 import { hers } from './her-papers.js';
 import type { Dated, Filing, OfPersons, Paper } from './her-papers.js';
 
-/** A fact, or the places of risk: of these each is a danger by itself. */
-type DangerName = FactName | 'placesOfRisk';
-type Dangers = Readonly<Partial<Record<DangerName, readonly string[]>>>;
-
-/** What somebody concluded on a paper, and the dangers that it had to weigh. */
-interface Conclusion {
-  readonly fact: FactName;
-  readonly paper: EvidenceKind;
-  readonly reassuring: readonly unknown[];
-  readonly awaited: string;
-  readonly dangers: Dangers;
-}
-
-const YES = ['yes'];
-
-/** Domain reference 3.4: a return that she wanted goes on as a forced one only with its bars re-examined. */
-const FORCE: Dangers = { returnBasis: ['forced'] };
-const NEW_DOCUMENT: Dangers = { travelDocument: ['emergency'] };
+const { groups, conclusions: CONCLUSIONS, evidence: FURTHER_PAPERS } = PROCESS_RULES.newRisks;
 
 /** New only where the file has once said otherwise: to fill in a blank changes no situation. */
-export const SITUATIONS: Dangers = { ...FORCE, ...NEW_DOCUMENT };
+export const SITUATIONS: Risks = { ...groups.forcedReturn, ...groups.emergencyDocument };
 
 export interface Situated {
   readonly facts: Facts;
   /** Those of `SITUATIONS` that had another known value in any revision so far. */
   readonly onceOtherwise: readonly FactName[];
   /** Facts that are unknown now and were known in some revision; `placesOfRisk` where any has had one. */
-  readonly onceKnown: readonly DangerName[];
+  readonly onceKnown: readonly RiskName[];
 }
 
-/** RF-07. */
-const WITHOUT_PARENT: Dangers = { childSituation: ['separated', 'unaccompanied'] };
-
-/** She proves to be a child (RF-07, RF-18), or one travels along (F-PR-02). Derived, and so nobody's warning. */
-const A_CHILD: Dangers = { isChild: YES, dependentChildren: YES };
-
-/** SG-02, "for this place", and SG-09: where she goes proves to be where she was recruited, or has a place that she must keep away from. */
-const A_PLACE: Dangers = { recruitedInReturnRegion: YES, placesOfRisk: [] };
-
-/** Ours. The grave factors RF-01 to RF-07, a child and a place for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
-const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...A_CHILD, ...A_PLACE, ...FORCE };
-const AROUND_BIRTH: Dangers = { pregnancy: ['late', 'recent-birth'] };
-const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, ...AROUND_BIRTH };
-
-const CONCLUSIONS: readonly Conclusion[] = [
-  { fact: 'assessmentStatus', paper: 'EV-01', reassuring: ['done'], awaited: 'outdated', dangers: TO_SAFETY },
-  { fact: 'travelFitness', paper: 'EV-17', reassuring: ['fit', 'fit-with-conditions'], awaited: 'not-assessed', dangers: TO_HEALTH },
-  // SG-24. The earlier counselling stays: her days to decide (T-13) do not begin anew in a cell.
-  { fact: 'coercionSigns', paper: 'EV-13', reassuring: ['no'], awaited: 'unknown', dangers: { detained: YES } },
-  // SG-41. The check of a lost passport stays: it still shows her age and her nationality.
-  { fact: 'documentMarking', paper: 'EV-28', reassuring: ['no'], awaited: 'unknown', dangers: NEW_DOCUMENT },
-];
-
-/** Other papers, and what they had to weigh. */
-const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readonly dangers: Dangers }[] = [
-  { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
-  // SG-03, SG-04, SG-05, SG-07: no grave factors, but what the safety plan is asked for.
-  {
-    kinds: ['EV-02'],
-    dangers: { traffickersCanLocate: YES, debtOutstanding: YES, gaveInformation: YES, organisedNetwork: YES, ostracismRisk: YES },
-  },
-  { kinds: ['EV-35'], dangers: TO_HEALTH },
-  { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...WITHOUT_PARENT, ...FORCE } },
-  // SG-23, SG-31, SG-35: consent was given and she was heard for going with somebody, and escort and reception were planned for that.
-  { kinds: ['EV-12', 'EV-21', 'EV-22'], dangers: WITHOUT_PARENT },
-  { kinds: ['EV-08', 'EV-10', 'EV-27'], dangers: FORCE },
-  { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
-  // SG-28, SG-36: treatment for one ailment says nothing of the next.
-  {
-    kinds: ['EV-23'],
-    dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES, treatmentOngoing: YES },
-  },
-  // SG-25, SG-27, SG-37: a paper that was made for one of the grounds would answer the next.
-  { kinds: ['EV-33'], dangers: { compelledOffences: YES, entryBan: YES } },
-  { kinds: ['EV-15'], dangers: { familyInHostCountry: YES, soleCarerInHost: YES } },
-  { kinds: ['EV-24'], dangers: { disability: YES, ...AROUND_BIRTH } },
-  { kinds: ['EV-25'], dangers: { presenceNeeded: YES } },
-  { kinds: ['EV-26'], dangers: { gaveInformation: YES } },
-  // SG-23, SG-26: she agreed to go while she believed that she could not stay.
-  { kinds: ['EV-12', 'EV-14'], dangers: { residenceOption: ['available'], asylumStatus: ['protected'] } },
-];
-
 /** Each fact with each value that makes it a danger: the same ones, whichever paper had to weigh it. */
-export const DANGERS = [...new Map([...CONCLUSIONS, ...FURTHER_PAPERS].flatMap(({ dangers }) => Object.entries(dangers)))].flatMap(
+export const DANGERS = [...new Map([...CONCLUSIONS, ...FURTHER_PAPERS].flatMap(({ risks }) => Object.entries(risks)))].flatMap(
   ([name, values]) => values.map((value) => ({ name: name as FactName, value })),
 );
 
 /** Kinds of paper that a danger can outdate. */
-export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FURTHER_PAPERS.flatMap(({ kinds }) => kinds)];
+export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ evidence }) => evidence), ...FURTHER_PAPERS.flatMap(({ kinds }) => kinds)];
 
 /** A danger that the file holds, and did not hold from the start or has heard of again since. */
 export interface NewDanger extends Filing {
-  readonly name: DangerName;
+  readonly name: RiskName;
   /** Of `dependentChildren`: who joined while it was `yes` already. Of `placesOfRisk`: the place. */
   readonly which?: string | null;
   /** No revision before it had an answer. */
@@ -162,7 +94,7 @@ const lieAhead = ({ newDangers, facts }: Endangered): NewDanger[] =>
 
 /** Whether the change at hand brings a danger that no statement warns of. */
 export const bringsChildOrPlace = (file: Endangered): boolean =>
-  lieAhead(file).some(({ name, revision }) => (name in A_CHILD || name in A_PLACE) && revision === Infinity);
+  lieAhead(file).some(({ name, revision }) => (name in groups.child || name in groups.place) && revision === Infinity);
 
 /** To fill in a blank on the day on which a paper was filed is copying what it says. */
 const isFiledBefore = ({ filed }: Dated, danger: NewDanger): boolean =>
@@ -174,7 +106,7 @@ function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Dated[]): bool
   return paper.validFrom >= danger.on || alike.every((old) => !isFiledBefore(old, danger) || old.validFrom < paper.validFrom);
 }
 
-function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: Endangered): P[] {
+function unaware<P extends Paper>(alike: readonly P[], dangers: Risks, file: Endangered): P[] {
   const weighed = lieAhead(file).filter(({ name }) => name in dangers);
   return alike.filter((paper) =>
     weighed.some((danger) => !knowsOf(danger, paper, [...alike, ...hers(paper.kind, danger.papersThen ?? [], file)])),
@@ -186,7 +118,7 @@ function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: E
  * what was concluded on them is `outdatedByDanger`.
  */
 export function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  return FURTHER_PAPERS.flatMap(({ kinds, dangers }) => kinds.flatMap((kind) => unaware(hers(kind, papers, file), dangers, file)));
+  return FURTHER_PAPERS.flatMap(({ kinds, risks }) => kinds.flatMap((kind) => unaware(hers(kind, papers, file), risks, file)));
 }
 
 /** Conclusions that, on the `lastDay` of travel, rest only on papers from before a danger, each with the value that asks for it anew. */
@@ -194,8 +126,8 @@ export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own
   const lasts = ({ validUntil }: Paper): boolean => validUntil === null || validUntil >= lastDay;
   const outdated = CONCLUSIONS.filter((conclusion) => {
     if (!conclusion.reassuring.includes(own[conclusion.fact])) return false;
-    const alike = hers(conclusion.paper, papers, file);
-    const old = unaware(alike, conclusion.dangers, file);
+    const alike = hers(conclusion.evidence, papers, file);
+    const old = unaware(alike, conclusion.risks, file);
     const newer = alike.filter((paper) => !old.includes(paper) && paper.basis !== 'stated');
     // The review takes whichever paper lasts.
     return old.some(lasts) ? !newer.some(lasts) : old.length > 0 && newer.length === 0;
@@ -205,9 +137,9 @@ export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own
 
 /** Refuses to draw an `outdated` conclusion anew. */
 export function concludedAnew(outdated: Facts, before: Facts): FieldProblem[] {
-  return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, paper }) => ({
+  return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, evidence }) => ({
     pointer: `/facts/${fact}`,
     rule: 'new-danger',
-    detail: `a danger or another situation came onto the file after the last ${paper}: this takes a newer one (of the same day: under its own document) that lasts through the travel window`,
+    detail: `a danger or another situation came onto the file after the last ${evidence}: this takes a newer one (of the same day: under its own document) that lasts through the travel window`,
   }));
 }

@@ -1,16 +1,16 @@
 import { SAFEGUARDS } from '@safeguard/contracts';
 import { nextLiftSignature } from '../lift/lift-refusals.js';
 import { isCore } from '../risk-review/reviewed-safeguards.js';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import type { CaseStanding } from './case-standing.js';
 import type { DerivedState } from './return-state.js';
-import { SAFEGUARD_GUIDANCE } from './safeguard-guidance.js';
 import { byWeight, nextStep } from './whose-turn.js';
 
 /** What stands open, gravest first: why, whose turn it is, and what to do (design 8). */
 export function openView(standing: CaseStanding, { openSafeguards }: DerivedState) {
   return [...openSafeguards].sort(byWeight).map((open) => {
     const { whose, step } = nextStep(open);
-    const guidance = isCore(open.code) ? SAFEGUARD_GUIDANCE[open.code] : undefined;
+    const guidance = isCore(open.code) ? PROCESS_RULES.guidance[open.code] : undefined;
     return {
       code: open.code,
       title: isCore(open.code) ? SAFEGUARDS[open.code].title : open.code,

@@ -15,12 +15,12 @@ import {
   safeguards,
 } from '../../test/standing.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import { newCaseStanding } from './case-standing.js';
 import type { Asked, CaseStanding } from './case-standing.js';
 import { nextChangeAt } from './next-change.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
-import { SAFEGUARD_GUIDANCE } from './safeguard-guidance.js';
 import { byWeight, nextStep, whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
 
@@ -54,7 +54,7 @@ const open = (code: string, overrides: Partial<OpenSafeguard> = {}): OpenSafegua
 });
 
 test.each([...SAFEGUARD_CODES])('%s has a question, a source, somebody whose turn it is, and a next step', (code) => {
-  const { question, sources, whose, nextStep: step } = SAFEGUARD_GUIDANCE[code];
+  const { question, sources, whose, nextStep: step } = PROCESS_RULES.guidance[code];
   expect([question, sources, whose, step].every((text) => text.length > 2)).toBe(true);
 });
 

@@ -1,17 +1,17 @@
 import { LINKED_ROLES, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode, Standing } from '@safeguard/contracts';
-import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { standingObjections } from '../clearance/clearance.js';
+import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import type { ConsentObstacle } from '../decision/cooling-off.js';
 import { nextSignature } from '../decision/next-signature.js';
 import { entitledTo } from '../decision/required-signatures.js';
 import { decisionWeight, pendingFirst } from '../decision/signature-obstacles.js';
 import { isCore } from '../risk-review/reviewed-safeguards.js';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import { agreedWithAnother } from '../support/another-partner.js';
 import type { CaseStanding } from './case-standing.js';
 import { openState, wasDangerReported } from './return-state.js';
 import type { DerivedState } from './return-state.js';
-import { SAFEGUARD_GUIDANCE } from './safeguard-guidance.js';
 
 export const TURNS = [
   'draft',
@@ -79,7 +79,7 @@ export function nextStep(open: OpenSafeguard): { readonly whose: string; readonl
   }
   if (open.standing === 'adverse' && open.effect === 'absolute-bar') return { whose: 'officer', step: REFUSE };
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
-  const { whose, nextStep: step } = SAFEGUARD_GUIDANCE[open.code];
+  const { whose, nextStep: step } = PROCESS_RULES.guidance[open.code];
   return open.standing === 'adverse'
     ? { whose, step: `What is on record speaks against it; an adverse finding is answered only by a later paper of its kind. ${step}` }
     : { whose, step };
@@ -92,7 +92,7 @@ const turn = (about: TurnAbout, whose: string, sentence: string, codes: readonly
   codes,
 });
 
-const titleOf = (code: string): string => (isCore(code) ? `${code} ${SAFEGUARD_GUIDANCE[code].question}` : code);
+const titleOf = (code: string): string => (isCore(code) ? `${code} ${PROCESS_RULES.guidance[code].question}` : code);
 
 /** Nobody outside the authority begins before they are asked for a record or let into the case: until then the officer has to see to it. */
 function inHandOf(whose: string, { asked }: CaseStanding, at: Date): string {

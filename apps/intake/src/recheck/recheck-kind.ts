@@ -1,4 +1,5 @@
 import { AUTHORITY_CONDITIONS, authorityConditionsAmong } from '@safeguard/contracts';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 
 /** G-11: what is checked again inside the last 72 hours before departure. */
 export const RECHECKS = {
@@ -16,7 +17,7 @@ export const RECHECKS = {
 
 export type RecheckKind = keyof typeof RECHECKS;
 export const RECHECK_KINDS = Object.keys(RECHECKS) as RecheckKind[];
-export const RECHECK_WINDOW_HOURS = 72;
+export const RECHECK_WINDOW_HOURS = PROCESS_RULES.preDepartureChecks.hours;
 
 const ALWAYS = RECHECK_KINDS.filter((kind) => !AUTHORITY_CONDITIONS.some((condition) => condition === kind));
 

@@ -1,0 +1,362 @@
+# yaml-language-server: $schema=process.schema.json
+#
+# Intake's process rules. Intake validates this file at startup and logs its digest.
+# The database guards repeat the timers, the signature table and the record's retention period as literals, on purpose.
+# Change both together: src/rules/process-rules.sql.spec.ts fails when they differ.
+#
+# Sources: "project policy" marks a value that no legal instrument sets. CETS is the Council of Europe anti-trafficking convention,
+# ECHR the European Convention on Human Rights, RD the EU Return Directive, ODIHR P1–P7 the OSCE/ODIHR guiding principles on return.
+
+timers:
+  T-01: { what: risk review after submission or revision, after: { hours: 1 }, source: project policy }
+  T-03: { what: new medical examination of a person who is unfit to travel, after: { days: 14 }, source: project policy }
+  T-06: { what: second approval after the first, after: { workingDays: 3 }, source: project policy }
+  T-07: { what: resolution of an objection, after: { workingDays: 10 }, source: project policy }
+  T-09: { what: cooling-off after withdrawn consent, after: { days: 30 }, source: project policy; CETS 13 }
+  T-16: { what: expiry of an approval without departure, after: { days: 30 }, source: project policy }
+  # The reintegration-partner service runs these three. Intake uses them for due dates and for its own overdue-arrival alert.
+  T-04: { what: partner's answer to an offer, after: { workingDays: 5 }, source: project policy }
+  T-10: { what: arrival confirmation, after: { hours: 12 }, source: project policy }
+  T-11: { what: first follow-up for a child or at level high or critical, after: { days: 7 }, source: project policy; ODIHR P7 }
+
+# T-11 for everybody else.
+firstFollowUp: { months: 1, source: project policy; ODIHR P7 }
+
+# T-08: working days between the notification of an approval and departure.
+objectionPeriod:
+  usual: 5
+  long: 10
+  longFor: { levels: [high, critical], cases: [child, lifted] }
+  source: project policy; effective remedy, ECHR 13 and RD 13
+
+# G-11: a pre-departure check counts for this long.
+preDepartureChecks: { hours: 72, source: project policy }
+
+# How long before the evidence expires (AL-25) or the travel date (AL-05, AL-10) an alert is raised or becomes critical.
+alertLeadTimes: { evidenceDays: 14, plannedDateDays: 7, criticalHours: 72, source: project policy }
+
+# G-01: who signs an approval. The first row that matches applies; a row matches on any of its levels or cases.
+# Cases: `child` (also if the age is in doubt), `lifted` (a safeguard was waived), `refused` (the return was refused before).
+signatures:
+  - for: { levels: [critical] }
+    first: [senior-officer]
+    second: [senior-officer]
+    source: project policy; four-eyes principle
+  - for: { levels: [high], cases: [child, lifted, refused] }
+    first: [officer, senior-officer]
+    second: [senior-officer]
+    source: project policy; four-eyes principle
+  - for: { levels: [standard, elevated] }
+    first: [officer, senior-officer]
+    second: []
+    source: project policy
+
+retention:
+  # After arrival.
+  healthReports: { months: 6, source: project policy }
+  # Identity and documents, after closing. A running claim, proceeding or objection extends it.
+  file: { months: 12, source: project policy }
+  # Pseudonymous reviews, decisions and case actions, after closing.
+  record: { months: 120, source: project policy }
+  # After the last change.
+  draft: { days: 30, source: project policy }
+
+# Which new risk outdates which evidence. A risk is a fact with the values that make it one.
+# Evidence recorded before the risk became known no longer counts.
+newRisks:
+  groups:
+    # RF-01 to RF-06.
+    graveFactors: &grave-factors
+      traffickersAtDestination: [yes]
+      threatsReceived: [yes]
+      familyInvolved: [yes]
+      retrafficked: [yes]
+      honourViolenceRisk: [yes]
+      partnerViolenceRisk: [yes]
+      criminalisationRisk: [yes]
+    # RF-07.
+    withoutParent: &without-parent { childSituation: [separated, unaccompanied] }
+    # The person proves to be a child (RF-07, RF-18), or a child accompanies them.
+    child: &child { isChild: [yes], dependentChildren: [yes] }
+    # SG-02, SG-09: the destination is where the person was recruited. Each place of risk is a risk by itself.
+    place: &place { recruitedInReturnRegion: [yes], placesOfRisk: [] }
+    # These two are new only if the case once had another value: filling in a blank changes no situation.
+    forcedReturn: &forced-return { returnBasis: [forced] }
+    emergencyDocument: &emergency-document { travelDocument: [emergency] }
+    safety: &safety { <<: [*grave-factors, *without-parent, *child, *place, *forced-return] }
+    aroundBirth: &around-birth { pregnancy: [late, recent-birth] }
+    health: &health { selfHarmRisk: [yes], seriousIllness: [yes], <<: *around-birth }
+
+  # The evidence stays on file. The fact concluded from it changes from a `reassuring` value to `awaited`.
+  conclusions:
+    - { fact: assessmentStatus, evidence: EV-01, reassuring: [done], awaited: outdated, risks: *safety, source: project policy; SG-02 }
+    - fact: travelFitness
+      evidence: EV-17
+      reassuring: [fit, fit-with-conditions]
+      awaited: not-assessed
+      risks: *health
+      source: project policy; SG-28, SG-29
+    # The earlier counselling stays, so detention does not restart the decision time (T-13).
+    - { fact: coercionSigns, evidence: EV-13, reassuring: [no], awaited: unknown, risks: { detained: [yes] }, source: SG-24 }
+    # The check of a lost passport stays: it still shows age and nationality.
+    - { fact: documentMarking, evidence: EV-28, reassuring: [no], awaited: unknown, risks: *emergency-document, source: SG-41 }
+
+  # The evidence itself stops counting.
+  evidence:
+    - { kinds: [EV-02, EV-31, EV-34], risks: *safety, source: project policy }
+    # These are not grave factors, but the safety plan must address them.
+    - kinds: [EV-02]
+      risks: { traffickersCanLocate: [yes], debtOutstanding: [yes], gaveInformation: [yes], organisedNetwork: [yes], ostracismRisk: [yes] }
+      source: SG-03, SG-04, SG-05, SG-07
+    - { kinds: [EV-35], risks: *health, source: 'SG-28, SG-29' }
+    - { kinds: [EV-18], risks: { <<: [*grave-factors, *without-parent, *forced-return] }, source: project policy }
+    # Consent, the child's hearing and the travel plan assumed an accompanying parent.
+    - { kinds: [EV-12, EV-21, EV-22], risks: *without-parent, source: 'SG-23, SG-31, SG-35' }
+    - { kinds: [EV-08, EV-10, EV-27], risks: *forced-return, source: project policy }
+    - { kinds: [EV-04, EV-20], risks: { familyInvolved: [yes], honourViolenceRisk: [yes] }, source: project policy }
+    # Treatment arranged for one condition says nothing about another.
+    - kinds: [EV-23]
+      risks:
+        { seriousIllness: [yes], selfHarmRisk: [yes], mentalHealthCondition: [yes], substanceDependence: [yes], treatmentOngoing: [yes] }
+      source: SG-28, SG-36
+    # Evidence issued for one ground must not answer another.
+    - { kinds: [EV-33], risks: { compelledOffences: [yes], entryBan: [yes] }, source: SG-25 }
+    - { kinds: [EV-15], risks: { familyInHostCountry: [yes], soleCarerInHost: [yes] }, source: SG-27 }
+    - { kinds: [EV-24], risks: { disability: [yes], <<: *around-birth }, source: SG-37 }
+    - { kinds: [EV-25], risks: { presenceNeeded: [yes] }, source: project policy }
+    - { kinds: [EV-26], risks: { gaveInformation: [yes] }, source: project policy }
+    # The person agreed to return while believing that they could not stay.
+    - { kinds: [EV-12, EV-14], risks: { residenceOption: [available], asylumStatus: [protected] }, source: 'SG-23, SG-26' }
+
+# What the API tells a reader about an open safeguard. `whose` is the evidence issuer or role that acts next.
+guidance:
+  SG-01:
+    question: Non-refoulement. Is there a real risk of persecution, torture, slavery or other serious harm?
+    sources: CAT 3; ICCPR 7; RC 33; ECHR 2, 3, 4; Soering; Chahal; Saadi; CETS 40(4); PP 14
+    whose: competent-authority
+    nextStep: Obtain the individual risk assessment (EV-01) and record whether there is a real risk of harm.
+  SG-02:
+    question: Individual assessment. Has somebody qualified assessed this person for this place, after a safe chance to speak?
+    sources: ODIHR P1; CETS 16(2); UNP 11; UNG 6; Rantsev
+    whose: counsellor
+    nextStep: Give a safe opportunity to speak and have the assessment (EV-01) done by a trained assessor. A safety plan (EV-02) against the return is made anew.
+  SG-03:
+    question: Traffickers near. Are they, or contacts of theirs, at the destination or able to find the person?
+    sources: ECHR 4; Rantsev; CETS 12(2), 16(5); UNHCR 7
+    whose: counsellor
+    nextStep: Agree a safety plan (EV-02), ask about protection at the destination (EV-03), have protection liaison (SV-18) confirmed.
+  SG-04:
+    question: Debt. Will somebody collect?
+    sources: SC 1956 1(a); UNHCR 7; ODIHR P1
+    whose: counsellor
+    nextStep: Agree a safety plan (EV-02) that answers the debt and have protection liaison (SV-18) confirmed.
+  SG-05:
+    question: Reprisals. Were there threats, or testimony against a network?
+    sources: CETS 28; PP 6(5); UNTOC 24; EU 12
+    whose: counsellor
+    nextStep: Ask about threats and statements, agree a safety plan (EV-02), obtain EV-03, have SV-18 confirmed.
+  SG-06:
+    question: Family involved. Did relatives recruit, sell or profit?
+    sources: CETS 16(7); ODIHR P4, P5; UNHCR 7
+    whose: partner
+    nextStep: Have the family assessed (EV-04), agree a safety plan (EV-02), have a shelter or placement confirmed.
+  SG-07:
+    question: Stigma and violence. Honour, partner or community violence, rejection?
+    sources: IC 61; CEDAW 2; GR 38; TD&AD
+    whose: counsellor
+    nextStep: Agree a safety plan (EV-02) and have safe housing or a shelter confirmed.
+  SG-08:
+    question: Criminalisation. Can the person be punished there for what was done to her or him?
+    sources: CETS 26; UNP 7; ODIHR P1
+    whose: lawyer
+    nextStep: Obtain the opinion on prosecution risk (EV-05).
+  SG-09:
+    question: Region. Return to where recruitment took place or to a place that an analyst warns of, or place unknown?
+    sources: UNHCR IFA; TD&AD; HD
+    whose: analyst
+    nextStep: Obtain the region note (EV-06); establish the region of return and whether another is safe and reasonable.
+  SG-10:
+    question: Weak protection. Is State protection doubtful or the anti-trafficking response weak?
+    sources: Rantsev; UNHCR 7; ODIHR P1
+    whose: senior-officer
+    nextStep: Obtain EV-03 and write the senior note (EV-34) that answers SG-10.
+  SG-11:
+    question: Crisis now. Conflict flare-up or disaster touching region or route?
+    sources: ECHR 3; Sufi; ODIHR P1
+    whose: analyst
+    nextStep: 'Wait for the region note (EV-06): is this region or the route affected?'
+  SG-12:
+    question: Non-return advisory, enforced return
+    sources: RC 33; UNHCR positions
+    whose: officer
+    nextStep: 'No enforced return while the advisory stands: refuse, or wait.'
+  SG-13:
+    question: Non-return advisory, own wish
+    sources: UNHCR positions; UDHR 13(2)
+    whose: senior-officer
+    nextStep: Obtain EV-06, counsel the person on the advisory (EV-13), write the senior note (EV-34).
+  SG-14:
+    question: Suspended. Are returns to the destination suspended by authority, court or monitor?
+    sources: RD 9; ODIHR P1, P3
+    whose: senior-officer
+    nextStep: Wait until the suspension is lifted by whoever ordered it.
+  SG-15:
+    question: Profile incomplete. Are indicators of the destination missing or stale?
+    sources: ours; ODIHR P1
+    whose: analyst
+    nextStep: Bring the profile up to date, or obtain EV-06 and the senior note (EV-34).
+  SG-16:
+    question: Identification open, enforced return
+    sources: CETS 10(2); UNG 2; ODIHR P2; S.M.
+    whose: competent-authority
+    nextStep: Finish the identification, its challenge included, before anything else.
+  SG-17:
+    question: Identification open, own wish. Is the record secured and can it be finished in absence?
+    sources: CETS 10; ODIHR P2
+    whose: competent-authority
+    nextStep: Secure the identification record (EV-07) and counsel the person (EV-13).
+  SG-18:
+    question: Reflection period not given or running, enforced return
+    sources: CETS 13(1); EU 2004/81 6; O.T.E.; ODIHR P2
+    whose: competent-authority
+    nextStep: Offer the recovery and reflection period and let it run.
+  SG-19:
+    question: Reflection period, own wish. Does the person know it and still want to go?
+    sources: CETS 13; ODIHR P2
+    whose: competent-authority
+    nextStep: Inform about the reflection period, record what the person chose (EV-08), counselled (EV-13).
+  SG-20:
+    question: Asylum. Wish, claim or appeal open, or protection held?
+    sources: RC 33; CETS 40(4); PP 14; EU 11(6); UNHCR 7; GRETA 2020
+    whose: lawyer
+    nextStep: Wait for the asylum claim; a person who prefers to leave may end it, advised by a lawyer (EV-09, EV-11).
+  SG-21:
+    question: Legal basis. Appeal or time limit open, interim measure, or no enforceable decision?
+    sources: ECHR 13, 34; ECHR-P7 1; ICCPR 13; RD 9, 12, 13
+    whose: lawyer
+    nextStep: Wait for the appeal, its time limit or the interim measure; record the decision (EV-10).
+  SG-22:
+    question: Legal aid and interpretation given before the decision?
+    sources: CETS 12(1), 15(2); EU 12(2); RD 13(4); ODIHR P2
+    whose: lawyer
+    nextStep: Have legal advice given in a language understood (EV-11). A litigation record (EV-10) against the return needs a later one.
+  SG-23:
+    question: 'Informed consent: own language, capacity, time, independent advice?'
+    sources: PP 8(2); CETS 16(2); CRPD 12; IOM 2007; ODIHR P2
+    whose: counsellor
+    nextStep: Have the person counselled alone (EV-13), give time to decide (T-13), record the consent (EV-12).
+  SG-24:
+    question: Free choice. Detention, threat, or money used to obtain agreement?
+    sources: ODIHR P2; UNP 7; UNG 6; ECHR 5; IOM 2007
+    whose: counsellor
+    nextStep: Have an independent counsellor establish whether the choice is free (EV-13).
+  SG-25:
+    question: Non-punishment. Charges, fines, records or an entry ban for compelled acts?
+    sources: CETS 26; EU 8; V.C.L.; RD 11(3); UNP 7
+    whose: lawyer
+    nextStep: Have charges, records and the ban reviewed (EV-33), then the senior note (EV-34).
+  SG-26:
+    question: Alternatives. Were residence grounds and other solutions examined and explained?
+    sources: CETS 14; UNP 11; PP 7; RD 6(4); EU 2004/81 8; ODIHR P3
+    whose: senior-officer
+    nextStep: Review residence grounds and other solutions and explain them (EV-14).
+  SG-27:
+    question: Family and private life. Who is left behind?
+    sources: ECHR 8; CRC 9, 10; RD 5; Jeunesse
+    whose: officer
+    nextStep: Have family and private life assessed, children left behind included (EV-15).
+  SG-28:
+    question: Serious illness without treatment in reach
+    sources: ECHR 3; Paposhvili; Savran; RD 5, 9
+    whose: physician
+    nextStep: Establish whether the treatment is there and this person can reach and afford it (EV-23).
+  SG-29:
+    question: Fit to travel, including pregnancy and self-harm risk?
+    sources: ECHR 2, 3; RD 5, 9(2); ODIHR P1
+    whose: physician
+    nextStep: Obtain the fitness certificate (EV-17), and EV-35 where pregnancy or self-harm risk ask for it, or an earlier one is against the journey.
+  SG-30:
+    question: Best interests. Formal determination for the child, and for every child travelling along?
+    sources: CRC 3; GC 6, 14, 22, 23; CETS 10(3), 16(7); EU 13, 16; ODIHR P4
+    whose: guardian
+    nextStep: Have the best interests determined by a panel (EV-18) and record the outcome, for every child who travels.
+  SG-31:
+    question: Guardian and voice. Independent guardian (or a parent shown not to be involved, without conflict of interest), child heard?
+    sources: CETS 10(4); CRC 12, 20; EU 14(2), 16(3); ODIHR P4
+    whose: guardian
+    nextStep: Have an independent guardian appointed (EV-19) and hear the child (EV-21).
+  SG-32:
+    question: 'Care. Unaccompanied or separated: into whose hands?'
+    sources: RD 10(2); TQ; CRC 20; GC 6, 22, 23; EU 16(2); ODIHR P4
+    whose: partner
+    nextStep: Have the family assessed (EV-04) and the care arrangement confirmed (EV-20).
+  SG-33:
+    question: 'Orientation. Long absence or no safe network: contact with the caseworker before travel?'
+    sources: IOM 2019; ODIHR P5
+    whose: partner
+    nextStep: Bring the person in contact with the caseworker before travel (SV-23).
+  SG-34:
+    question: Confirmed support. Every required service confirmed for the planned date?
+    sources: CETS 16(5), 16(6); UNG 6; ODIHR P5
+    whose: partner
+    nextStep: Have every required service confirmed for the planned date.
+  SG-35:
+    question: Journey and reception. Safe route, proper escort, somebody meets?
+    sources: CETS 16(2); PP 8(2); ODIHR P5
+    whose: officer
+    nextStep: 'Plan the journey with the partner: route, escort, who meets and when (EV-22).'
+  SG-36:
+    question: Continuity of treatment
+    sources: RD 5; ICESCR 12; IOM 2007
+    whose: physician
+    nextStep: Secure provider, first appointment, medicine and cost (EV-23). A health screening (EV-16) against the return needs a later one.
+  SG-37:
+    question: 'Special needs: disability, age, pregnancy, LGBTI, minority'
+    sources: CRPD 16; EU 11(7); CETS 12(7); Yogyakarta 23
+    whose: counsellor
+    nextStep: Agree a special-needs plan with the person and the partner (EV-24). After a finding that she cannot decide (EV-32), a new one.
+  SG-38:
+    question: Proceedings. Is presence needed here?
+    sources: PP 8(2); CETS 16(2); CETS 14(1)(b)
+    whose: prosecutor
+    nextStep: Obtain the statement on presence or remote testimony (EV-25).
+  SG-39:
+    question: Witness protection, also over there?
+    sources: CETS 28, 30; UNTOC 24; EU 12(3)
+    whose: witness-protection-unit
+    nextStep: Have the witness risk assessed and protection arranged, also over there (EV-26).
+  SG-40:
+    question: Remedies. Compensation, wages, restitution decided or able to go on from abroad?
+    sources: CETS 15; PP 6(6); EU 17; Krachunova; UNG 9; UNBP; ODIHR P6
+    whose: lawyer
+    nextStep: Explain the routes to remedies and secure how claims go on from abroad (EV-27).
+  SG-41:
+    question: Unmarked papers. Valid document that betrays nothing?
+    sources: PP 8(4); CETS 16(4); ODIHR P7
+    whose: officer
+    nextStep: Check papers and admission; nothing may betray the case (EV-28).
+  SG-42:
+    question: Silence towards authorities. Nothing about trafficking disclosed without consent?
+    sources: CETS 11; PP 6(1); GDPR 9, 49; UNHCR 2005; ODIHR P7
+    whose: data-protection-officer
+    nextStep: Check what was disclosed to whom and on which basis (EV-29).
+  SG-43:
+    question: Follow-up. Monitoring offered and chosen, safe contact agreed, handover consented?
+    sources: RD 8(6); ODIHR P7; IOM 2019
+    whose: counsellor
+    nextStep: Record the choices on sharing, monitoring and a safe way of contact (EV-30).
+  SG-44:
+    question: "High or critical level, or a child: case conference held, person heard, senior officer's note?"
+    sources: NRM 2022; ODIHR P2, P7
+    whose: nrm-lead
+    nextStep: Hold the case conference, the person heard (EV-31), then the senior note (EV-34), also on every safeguard on which an earlier one is against the return.
+  SG-45:
+    question: 'Two grave factors established or more: no enforced return'
+    sources: ours; ECHR 3, 4; UNHCR 7; TD&AD
+    whose: officer
+    nextStep: 'No enforced return with two grave factors: refuse, and look for protection.'
+  SG-46:
+    question: Critical level and enforced. Does the file show why return is nevertheless safe?
+    sources: ours; ECHR 3, 4; ODIHR P1, P3
+    whose: senior-officer
+    nextStep: 'Show why return is nevertheless safe: EV-01, EV-03, EV-31 and the senior note (EV-34).'
