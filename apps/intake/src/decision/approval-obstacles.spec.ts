@@ -16,7 +16,7 @@ import {
 import { clearance } from '../clearance/clearance.js';
 import type { CaseStanding, Decision } from '../planned-return/case-standing.js';
 import { compactSafeguards } from '../risk-review/reviewed-safeguards.js';
-import { approvalObstacles, reconfirmationObstacles } from './approval-obstacles.js';
+import { approvalObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
 import { openAdvisories } from './decision-answers.js';
 import { needsSecondSignature, pendingFirst } from './signature-obstacles.js';
@@ -29,6 +29,8 @@ const OLGA: SigningNow = {
   resolvers: [],
   freers: [],
   noteAuthors: [],
+  hasConflictingRole: false,
+  consent: [],
 };
 const SARA: SigningNow = {
   userId: 'sara.senior',
@@ -38,6 +40,8 @@ const SARA: SigningNow = {
   resolvers: [],
   freers: [],
   noteAuthors: [],
+  hasConflictingRole: false,
+  consent: [],
 };
 const obstacles = (standing: CaseStanding, signing = OLGA): string[] =>
   approvalObstacles(standing, clearance(standing, NOW), signing, NOW).flatMap(({ guard, about }) => [guard, ...about]);
@@ -121,13 +125,8 @@ describe('re-confirmation', () => {
   const suspended = { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } };
   const reconfirm = (differences: Partial<CaseStanding>, roles = ['officer'], assessors: string[] = []): string[] => {
     const standing = approvedCase({ approval: suspended, ...differences });
-    const obstacles = reconfirmationObstacles(standing, clearance(standing, NOW), {
-      userId: 'omar.officer',
-      roles,
-      assessors,
-      resolvers: [],
-      freers: [],
-    });
+    const signing = { ...OLGA, userId: 'omar.officer', step: 'reconfirmation', roles, assessors } as const;
+    const obstacles = approvalObstacles(standing, clearance(standing, NOW), signing, NOW);
     return [...new Set(obstacles.flatMap(({ guard, about }) => (guard === 'case' ? about : [guard, ...about])))].sort();
   };
 

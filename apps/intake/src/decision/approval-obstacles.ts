@@ -1,20 +1,19 @@
-import type { Clearance, GuardCode } from '../clearance/clearance.js';
+import type { Clearance } from '../clearance/clearance.js';
+import { failing, runGuards } from '../clearance/guard-table.js';
+import type { GuardObstacle } from '../clearance/guard-table.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { isHousedElsewhereSince } from '../support/another-partner.js';
+import type { ConsentObstacle } from './cooling-off.js';
 import { outdatedDecision } from './next-signature.js';
+import type { Outdated } from './next-signature.js';
+import { signerRefusal } from './refusals.js';
 import { entitledTo, signatureRefusals } from './required-signatures.js';
-import type { OtherSides, Signing } from './required-signatures.js';
+import type { OtherSides, Signing, SigningStep } from './required-signatures.js';
 import { decisionWeight, hasLapsed, pendingFirst } from './signature-obstacles.js';
 import { standingRefusal } from './standing-refusal.js';
 
-/** Why a decision cannot be an approval: a failing guard, or the case itself (`ended`, `refused`). */
-export interface DecisionObstacle {
-  readonly guard: GuardCode | 'case';
-  readonly about: readonly string[];
-}
-
 /** Closed, withdrawn, on the way, refused for this revision: nothing is approved. */
-function caseObstacles(standing: CaseStanding): DecisionObstacle[] {
+function caseObstacles(standing: CaseStanding): GuardObstacle[] {
   const about = [
     ...(standing.submittedAt === null ? ['draft'] : []),
     ...(standing.closedAt !== null ? ['closed'] : []),
@@ -22,22 +21,26 @@ function caseObstacles(standing: CaseStanding): DecisionObstacle[] {
     ...(standing.departure !== null ? ['departed'] : []),
     ...(standingRefusal(standing) === undefined ? [] : ['refused']),
   ];
-  return about.length === 0 ? [] : [{ guard: 'case', about }];
+  return failing('case', about);
 }
 
 /** Who is about to sign, and who must not be the same person. */
 export interface SigningNow extends Signing, OtherSides {
-  readonly step: 'first' | 'second';
+  readonly step: SigningStep;
   /** Accounts behind EV-34: a senior note does not answer for its author's own proposal. */
   readonly noteAuthors: readonly string[];
+  /** The signer held a conflicting role through a linked account or a deputy. */
+  readonly hasConflictingRole: boolean;
+  /** What the persons' consents, on any of their cases, say against the return. */
+  readonly consent: readonly ConsentObstacle[];
 }
 
 /** G-01 for one signature, before it is given. */
-function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date): DecisionObstacle[] {
+function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date): GuardObstacle[] {
   const weight = decisionWeight(standing);
   const pending = pendingFirst(standing);
   const signedBy = signing.step === 'second' && pending !== null ? [pending.first.decidedBy] : [];
-  const about: string[] = [...signatureRefusals(signing, signing.step, weight, { ...signing, signedBy })];
+  const about: string[] = [...signatureRefusals(signing, signing.step === 'second' ? 'second' : 'first', weight, { ...signing, signedBy })];
   if (signing.step === 'first' && signing.noteAuthors.includes(signing.userId)) about.push('note-author-decides');
   if (signing.step === 'second') {
     if (pending === null) about.push('first-missing');
@@ -48,36 +51,38 @@ function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date)
       if (pending.first.isBarred === true) about.push('separation-of-duties');
     }
   }
-  return about.length === 0 ? [] : [{ guard: 'G-01', about: [...new Set(about)] }];
+  return failing('G-01', about);
 }
 
-/**
- * Everything that stands between this signature and an approval (domain reference 3.2, G-01 to G-09). G-10, the live answers, was
- * asked before the transaction; the database guard judges all of it once more when the row is written.
- */
-export function approvalObstacles(standing: CaseStanding, cleared: Clearance, signing: SigningNow, at: Date): DecisionObstacle[] {
-  return [...caseObstacles(standing), ...signingObstacles(standing, signing, at), ...cleared.obstacles];
-}
-
-/**
- * What stands between a suspended approval and its re-confirmation (domain reference 3.4): G-01 to G-09 hold again, the decision
- * speaks of these facts (additive revisions aside) and these services, and whoever re-confirms is entitled at this level.
- */
-export function reconfirmationObstacles(standing: CaseStanding, cleared: Clearance, confirming: Signing & OtherSides): DecisionObstacle[] {
-  const { approval } = standing;
-  if (approval === null) return [{ guard: 'case', about: ['never-approved'] }];
-  const { signatures, changes } = outdatedDecision(standing, approval, cleared);
+/** G-01 for a re-confirmation: the signer is entitled at this level, and the original signatures still suffice. */
+function reconfirmerObstacles(standing: CaseStanding, signing: SigningNow, { signatures }: Outdated): GuardObstacle[] {
   const about: string[] = [];
-  if (!entitledTo('reconfirmation', decisionWeight(standing)).some((role) => confirming.roles.includes(role)))
-    about.push('role-not-entitled');
-  if (confirming.assessors.includes(confirming.userId)) about.push('assessor-decides');
-  if (confirming.resolvers.includes(confirming.userId)) about.push('resolver-decides');
-  if (confirming.freers.includes(confirming.userId)) about.push('freer-decides');
-  about.push(...signatures);
-  return [
-    ...caseObstacles(standing),
-    ...(about.length === 0 ? [] : [{ guard: 'G-01', about: [...new Set(about)] } as const]),
-    ...(changes.length === 0 ? [] : [{ guard: 'case', about: changes } as const]),
-    ...cleared.obstacles,
-  ];
+  if (!entitledTo('reconfirmation', decisionWeight(standing)).some((role) => signing.roles.includes(role))) about.push('role-not-entitled');
+  if (signing.assessors.includes(signing.userId)) about.push('assessor-decides');
+  if (signing.resolvers.includes(signing.userId)) about.push('resolver-decides');
+  if (signing.freers.includes(signing.userId)) about.push('freer-decides');
+  return failing('G-01', [...about, ...signatures]);
+}
+
+/** Everything that blocks this signature or re-confirmation, by the guard table. The database checks it again when the row is written. */
+export function approvalObstacles(standing: CaseStanding, cleared: Clearance, signing: SigningNow, at: Date): GuardObstacle[] {
+  const shared = {
+    caseIsOpen: () => caseObstacles(standing),
+    clearance: () => cleared.obstacles,
+    // Reported only if no more specific reason already excludes the signer.
+    noConflictingRole: (found: readonly GuardObstacle[]) =>
+      failing('G-01', signing.hasConflictingRole && signerRefusal(found) === null ? ['other-side'] : []),
+    // SG-23 is reported once.
+    consent: (found: readonly GuardObstacle[]) =>
+      signing.consent.filter(({ guard }) => guard !== 'G-04' || !found.some(({ about }) => about.includes('SG-23'))),
+  };
+  if (signing.step !== 'reconfirmation')
+    return runGuards(signing.step, { ...shared, signerMaySign: () => signingObstacles(standing, signing, at) });
+  if (standing.approval === null) return failing('case', ['never-approved']);
+  const outdated = outdatedDecision(standing, standing.approval, cleared);
+  return runGuards('reconfirmation', {
+    ...shared,
+    signerMayReconfirm: () => reconfirmerObstacles(standing, signing, outdated),
+    decisionStillApplies: () => failing('case', outdated.changes),
+  });
 }

@@ -1,14 +1,13 @@
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
+import type { GuardObstacle } from '../clearance/guard-table.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { DerivedState } from '../planned-return/return-state.js';
 import { dueAt } from '../time/timers.js';
-import { approvalObstacles, reconfirmationObstacles } from './approval-obstacles.js';
-import type { DecisionObstacle } from './approval-obstacles.js';
+import { approvalObstacles } from './approval-obstacles.js';
 import { coolingOffObstacles, missingConsentObstacles } from './cooling-off.js';
 import type { ConsentObstacle } from './cooling-off.js';
 import { consentWithdrawnAt, freersOf, isConsentMissing, isOnOtherSide, issuersOf, resolversOf } from './decision.queries.js';
-import { signerRefusal } from './refusals.js';
 import type { SigningStep } from './required-signatures.js';
 
 /** Everything that stands between this caller's signature and an approval, but for the live answers (G-10). */
@@ -19,22 +18,20 @@ export async function obstaclesToSigning(
   { clearance }: DerivedState,
   step: SigningStep,
   now: Date,
-): Promise<DecisionObstacle[]> {
+): Promise<GuardObstacle[]> {
   const { returnId } = standing;
-  const assessors = await issuersOf(tx, returnId, 'EV-01');
-  const resolvers = await resolversOf(tx, returnId);
-  const signing = { userId, roles, assessors, resolvers, freers: await freersOf(tx, returnId) };
-  const obstacles =
-    step === 'reconfirmation'
-      ? reconfirmationObstacles(standing, clearance, signing)
-      : approvalObstacles(standing, clearance, { ...signing, step, noteAuthors: await issuersOf(tx, returnId, 'EV-34') }, now);
-  const isOther = signerRefusal(obstacles) === null && (await isOnOtherSide(tx, returnId, step, userId));
-  const isNamed = obstacles.some(({ about }) => about.includes('SG-23'));
-  return [
-    ...obstacles,
-    ...(isOther ? [{ guard: 'G-01', about: ['other-side'] } as const] : []),
-    ...(await consentObstacles(tx, standing, now)).filter(({ guard }) => !(isNamed && guard === 'G-04')),
-  ];
+  const signing = {
+    userId,
+    roles,
+    step,
+    assessors: await issuersOf(tx, returnId, 'EV-01'),
+    resolvers: await resolversOf(tx, returnId),
+    freers: await freersOf(tx, returnId),
+    noteAuthors: step === 'first' ? await issuersOf(tx, returnId, 'EV-34') : [],
+    hasConflictingRole: await isOnOtherSide(tx, returnId, step, userId),
+    consent: await consentObstacles(tx, standing, now),
+  };
+  return approvalObstacles(standing, clearance, signing, now);
 }
 
 /** What the persons' own words say against the return, on whichever of their files: SG-23 for an own wish, T-09 for an enforced one. */

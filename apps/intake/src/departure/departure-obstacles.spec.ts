@@ -82,10 +82,13 @@ function travelling(differences: Partial<CaseStanding> = {}): CaseStanding {
 
 function obstacles(differences: Partial<CaseStanding> = {}, record: Partial<DepartureRecord> = {}, departedAt = NOW): string[] {
   const standing = travelling(differences);
-  return departureObstacles(standing, deriveState(standing, NOW), { ...RECORD, ...record }, departedAt, NOW).flatMap(({ guard, about }) => [
-    guard,
-    ...about,
-  ]);
+  return departureObstacles(
+    standing,
+    deriveState(standing, NOW),
+    { ...RECORD, ...record, journey: [], consent: [], isClearedAfterwards: false },
+    departedAt,
+    NOW,
+  ).flatMap(({ guard, about }) => [guard, ...about]);
 }
 
 test('an approved return departs when nothing stands in the way', () => {

@@ -1,6 +1,8 @@
 import { addHours, dayOf, HOUR_MS } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
-import type { Clearance, GuardCode } from '../clearance/clearance.js';
+import type { Clearance } from '../clearance/clearance.js';
+import { failing, runGuards } from '../clearance/guard-table.js';
+import type { GuardObstacle } from '../clearance/guard-table.js';
 import { isAtRisk } from '../clearance/unplanned-stop.js';
 import type { UnplannedStop } from '../clearance/unplanned-stop.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
@@ -106,11 +108,6 @@ export interface DepartureRecord {
   /** When the last signature of the decision was given. */
   readonly signedAt: Date | null;
   readonly family: readonly FamilyMember[];
-}
-
-export interface DepartureObstacle {
-  readonly guard: GuardCode | 'case';
-  readonly about: readonly string[];
 }
 
 /** Days of the window are local ones, so an hour of travel may lie half a day beside them in UTC. */
@@ -248,51 +245,77 @@ function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, no
   ];
 }
 
-/**
- * Everything that stands between an approved return and a departure that counts as cleared: the approval and G-02 to G-09 now,
- * G-11 to G-14, and the hour. G-10 was asked before. What fails here can still be recorded as `departed-outside`.
- */
-export function departureObstacles(
-  standing: CaseStanding,
-  judged: { readonly clearance: Clearance; readonly approval: ApprovalStanding },
-  record: DepartureRecord,
-  departedAt: Date,
-  now: Date,
-): DepartureObstacle[] {
+/** G-11. */
+function preDepartureCheckObstacles(standing: CaseStanding, record: DepartureRecord, departedAt: Date): GuardObstacle[] {
   const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
-  const failing = [...new Set(unanswered.map(({ kind }) => kind)), ...(isHourOpen(record) ? ['arrival-hour'] : [])];
+  return failing('G-11', [...unanswered.map(({ kind }) => kind), ...(isHourOpen(record) ? ['arrival-hour'] : [])]);
+}
+
+/** G-13. A departure is recorded up to half a day before the journey leaves, which lengthens no approval. */
+function expiryObstacles({ approval }: CaseStanding, { departsAt }: DepartureRecord, now: Date): GuardObstacle[] {
+  const leavesAt = departsAt !== null && departsAt > now ? departsAt : now;
+  return failing('G-13', approval !== null && dueAt('T-16', approval.grantedAt) < leavesAt ? ['T-16'] : []);
+}
+
+const caseObstacle = (code: string, applies: boolean): GuardObstacle[] => failing('case', applies ? [code] : []);
+
+/** G-14, and the rules that keep a child with its parent. */
+function familyObstacles(standing: CaseStanding, record: DepartureRecord): GuardObstacle[] {
   const alone = record.family.filter(isWaitedFor).map(({ returnId }) => returnId);
   // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
   const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
   const childLeft = alone.length === 0 && !childStays && (record.leavesChildOfFormerFamily || leavesChildUnassessed(standing, record));
-  // A departure is recorded up to half a day before the journey leaves, which lengthens no approval.
-  const leavesAt = record.departsAt !== null && record.departsAt > now ? record.departsAt : now;
-  const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < leavesAt;
-  const time = timeObstacles(standing, departedAt, now);
-  const isMetByAnother = record.contactsStatedAt !== null && isMetByAnotherSince(standing, record.contactsStatedAt);
   return [
-    ...(judged.approval.is === 'stands' && standing.departure === null ? [] : [{ guard: 'case', about: ['not-approved'] } as const]),
-    ...judged.clearance.obstacles,
-    ...(failing.length === 0 ? [] : [{ guard: 'G-11', about: failing } as const]),
-    ...objectionObstacles(timeToObject(standing, record), record, departedAt),
-    ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
-    ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
-    ...(withoutParent ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
-    ...(childStays ? [{ guard: 'case', about: ['child-stays'] } as const] : []),
-    ...(childLeft ? [{ guard: 'case', about: ['child-left-behind'] } as const] : []),
-    ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
-    // The partner would wait for somebody and not be told for whom.
-    ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),
-    ...(isMetByAnother ? [{ guard: 'case', about: ['met-by-another'] } as const] : []),
-    ...(record.unplannedStops.some(isAtRisk) ? [{ guard: 'case', about: ['stop-at-risk'] } as const] : []),
-    ...(time.length === 0 ? [] : [{ guard: 'case', about: time } as const]),
+    ...failing('G-14', alone),
+    ...caseObstacle('without-parent', withoutParent),
+    ...caseObstacle('child-stays', childStays),
+    ...caseObstacle('child-left-behind', childLeft),
   ];
 }
 
+/** Findings that need the journey or the persons' other cases. */
+export interface DepartureFindings {
+  readonly journey: readonly GuardObstacle[];
+  readonly consent: readonly GuardObstacle[];
+  /** The case is cleared only by something that was recorded after the person had left. */
+  readonly isClearedAfterwards: boolean;
+}
+
+/** Everything that blocks a cleared departure, by the guard table. What fails here can still be recorded as `departed-outside`. */
+export function departureObstacles(
+  standing: CaseStanding,
+  judged: { readonly clearance: Clearance; readonly approval: ApprovalStanding },
+  record: DepartureRecord & DepartureFindings,
+  departedAt: Date,
+  now: Date,
+): GuardObstacle[] {
+  return runGuards('departure', {
+    approvalIsValid: () => caseObstacle('not-approved', judged.approval.is !== 'stands' || standing.departure !== null),
+    clearance: () => judged.clearance.obstacles,
+    preDepartureChecks: () => preDepartureCheckObstacles(standing, record, departedAt),
+    objectionPeriodIsOver: () => objectionObstacles(timeToObject(standing, record), record, departedAt),
+    approvalHasNotExpired: () => expiryObstacles(standing, record, now),
+    familyTravelsTogether: () => familyObstacles(standing, record),
+    everybodyIsIdentified: () => [
+      ...caseObstacle('not-identified', !record.identified),
+      // The partner would wait for somebody and not be told for whom.
+      ...caseObstacle('not-named-to-partner', record.unnamedToPartner),
+    ],
+    receptionAndStops: () => [
+      ...caseObstacle('met-by-another', record.contactsStatedAt !== null && isMetByAnotherSince(standing, record.contactsStatedAt)),
+      ...caseObstacle('stop-at-risk', record.unplannedStops.some(isAtRisk)),
+    ],
+    departureTime: () => failing('case', timeObstacles(standing, departedAt, now)),
+    journeyIsAsReviewed: () => record.journey,
+    consent: () => record.consent,
+    notClearedAfterwards: () => caseObstacle('cleared-afterwards', record.isClearedAfterwards),
+  });
+}
+
 /** G-12. A flight that was to leave inside the time to object is not cleared by being recorded after it: a late one is changed first. */
-function objectionObstacles(window: DaysToObject | null, { departsAt }: DepartureRecord, departedAt: Date): DepartureObstacle[] {
+function objectionObstacles(window: DaysToObject | null, { departsAt }: DepartureRecord, departedAt: Date): GuardObstacle[] {
   if (window === null) return [{ guard: 'G-12', about: ['not-told'] }];
   if (window.end > departedAt) return [{ guard: 'G-12', about: ['T-08'] }];
   return departsAt !== null && window.end > departsAt ? [{ guard: 'G-12', about: ['not-the-journey-planned'] }] : [];

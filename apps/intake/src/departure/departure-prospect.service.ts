@@ -6,19 +6,18 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { toldObstacles } from '../decision/not-cleared.service.js';
-import { consentObstacles, coolingOffEnd } from '../decision/signing.service.js';
+import { coolingOffEnd } from '../decision/signing.service.js';
 import { withoutReceiver } from '../journey/itinerary.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { isBeforeDeparture } from '../planned-return/attention.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { RECHECK_WINDOW_HOURS } from '../recheck/recheck-kind.js';
-import { departureObstacles, lastLooks, timeToObject } from './departure-obstacles.js';
+import { lastLooks, timeToObject } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
 import type { DepartureProspectView, LastLookView } from './departure-prospect.dto.js';
 import { DepartureService } from './departure.service.js';
 import { earliestDeparture } from './earliest-departure.js';
-import { journeyObstacles } from './journey-obstacles.js';
 
 /** What is asked again for the journey, once an answer counts for it; until then, what failed and keeps an approval back. */
 function looksBefore(departsAt: string | undefined, ownWish: boolean, record: DepartureRecord, now: Date): LastLookView[] {
@@ -65,11 +64,7 @@ export class DepartureProspectService {
         calendar: record.calendar,
         coolingOffEnd: await coolingOffEnd(tx, standing, now),
       };
-      const obstacles = [
-        ...departureObstacles(standing, derived, record, now, now),
-        ...journeyObstacles(taken, await this.journeys.reviewedPlan(tx, standing), now),
-        ...(await consentObstacles(tx, standing, now)),
-      ];
+      const obstacles = await this.departures.obstacles(tx, standing, derived, record, taken, { now });
       return {
         earliest: earliestDeparture(standing, times, now),
         obstacles: toldObstacles(obstacles, derived.clearance),

@@ -1,35 +1,12 @@
-import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { UnplannedStop } from '../clearance/unplanned-stop.js';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
 import { CUT_SHORT } from './cut-short.js';
-import type { DepartureObstacle, Notification, Recheck } from './departure-obstacles.js';
+import type { DepartureRecord, Notification, Recheck } from './departure-obstacles.js';
 import type { FamilyElsewhere, LetGo } from './family.js';
 
 const KEPT = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
 
-export interface StoredDepartureRecord {
-  readonly persons: readonly string[];
-  readonly identified: boolean;
-  readonly unnamedToPartner: boolean;
-  readonly parentElsewhere: boolean;
-  readonly namedParent: string | null;
-  readonly parentInDoubt: boolean;
-  readonly adultAlong: boolean;
-  readonly leavesChildOfFormerFamily: boolean;
-  readonly rechecks: readonly Recheck[];
-  readonly resumedAt: Date | null;
-  readonly plannedArrivals: readonly Date[];
-  readonly acceptedArrivalAt: Date | null;
-  readonly ledOnConditions: boolean;
-  readonly authorityConditions: readonly string[];
-  readonly unplannedStops: readonly UnplannedStop[];
-  readonly fitForOneJourney: boolean;
-  readonly notifications: readonly Notification[];
-  readonly calendar: OrganisationCalendar;
-  readonly represented: boolean;
-  readonly signedAt: Date | null;
-}
+export type StoredDepartureRecord = Omit<DepartureRecord, 'journeyChangedAt' | 'contactsStatedAt' | 'departsAt' | 'arrivesAt' | 'family'>;
 
 /** What departure asks besides the standing of the case; retracted acts are left out. */
 export async function departureRecord(
@@ -78,9 +55,9 @@ export async function departureRecord(
 }
 
 /** The file is read as it is now: what came onto it after she had left does not clear her. */
-export async function hindsightObstacles(tx: Tx, returnId: string, departedAt: Date): Promise<DepartureObstacle[]> {
+export async function isClearedAfterwards(tx: Tx, returnId: string, departedAt: Date): Promise<boolean> {
   const [{ late }] = await tx.query<[{ late: boolean }]>('SELECT is_cleared_afterwards($1, $2) AS late', [returnId, departedAt]);
-  return late ? [{ guard: 'case', about: ['cleared-afterwards'] }] : [];
+  return late;
 }
 
 export async function letGo(tx: Tx, returnId: string, journeyId: string | null, departedAt: Date): Promise<LetGo> {

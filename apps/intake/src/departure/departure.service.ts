@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, ReturnDeparted, REMOVAL_ALERT } from '@safeguard/contracts';
+import { messageOf, REMOVAL_ALERT, ReturnDeparted } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
@@ -7,23 +7,25 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised, subjectOf } from '../act/raised.js';
+import type { GuardObstacle } from '../clearance/guard-table.js';
 import { refuseObstacles } from '../decision/not-cleared.service.js';
 import { consentObstacles } from '../decision/signing.service.js';
 import { standingQuestion } from '../decision/standing-question.js';
 import { isAbout } from '../decision/standing.js';
 import { StandingService } from '../decision/standing.service.js';
+import { journeyTooLong } from '../journey/journey-length.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { TakenJourney } from '../journey/journey.service.js';
-import { journeyTooLong } from '../journey/journey-length.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
-import type { Announcement } from '../planned-return/state-change.js';
+import type { DerivedState } from '../planned-return/return-state.js';
 import { audienceOf } from '../planned-return/state-change.js';
+import type { Announcement } from '../planned-return/state-change.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
-import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
 import { departureObstacles, isStranded, isWaitedFor, leavesChildUnassessed } from './departure-obstacles.js';
 import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
-import { childrenOf, departureRecord, familyElsewhere, hindsightObstacles, letGo, partyKind } from './departure.queries.js';
+import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
+import { childrenOf, departureRecord, familyElsewhere, isClearedAfterwards, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
 import { familyOf, memberElsewhere } from './family.js';
 import { journeyObstacles } from './journey-obstacles.js';
@@ -171,19 +173,28 @@ export class DepartureService {
     const journeys = await this.journeys.takenBy(tx, standing.returnId);
     const journey = journeys.find(({ journeyId }) => dto.journeyId === undefined || journeyId === dto.journeyId);
     const record = await this.recordOf(tx, standing, journey, { now, departedAt, stillStands });
-    const obstacles = [
-      ...departureObstacles(standing, derived, record, departedAt, now),
-      ...journeyObstacles(
-        dto.journeyId === undefined ? journeys : journeys.filter((each) => each === journey),
-        await this.journeys.reviewedPlan(tx, standing),
-        departedAt,
-      ),
-      ...(await consentObstacles(tx, standing, now)),
-      ...(await hindsightObstacles(tx, standing.returnId, departedAt)),
-    ];
+    const taken = dto.journeyId === undefined ? journeys : journeys.filter((each) => each === journey);
+    const obstacles = await this.obstacles(tx, standing, derived, record, taken, { now, departedAt });
     refuseObstacles(obstacles, derived.clearance);
     if (journey === undefined) throw new Error('a departure without a journey was not refused');
     return { departedAt, journey, family: record.family };
+  }
+
+  /** Runs the departure guards. `journeys`: those that the return may be on; null skips the journey check. */
+  async obstacles(
+    tx: Tx,
+    standing: CaseStanding,
+    derived: DerivedState,
+    record: DepartureRecord,
+    journeys: readonly TakenJourney[] | null,
+    { now, departedAt = now }: Moment,
+  ): Promise<GuardObstacle[]> {
+    const findings = {
+      journey: journeys === null ? [] : journeyObstacles(journeys, await this.journeys.reviewedPlan(tx, standing), departedAt),
+      consent: await consentObstacles(tx, standing, now),
+      isClearedAfterwards: await isClearedAfterwards(tx, standing.returnId, departedAt),
+    };
+    return departureObstacles(standing, derived, { ...record, ...findings }, departedAt, now);
   }
 
   /** What departure on this journey asks besides the standing of the case. */
@@ -254,14 +265,10 @@ export class DepartureService {
     if (derived.state !== 'approved') return false;
     // Nobody knows which of two journeys the other will take (`several-journeys`).
     if ((await this.journeys.takenBy(tx, other.returnId)).length > 1) return false;
-    const obstacles = [
-      // Whether a parent leaves with the other is asked at the other's own departure: it may be this very one.
-      // A doubt about who that is counts here too, or the adult would leave and the child be kept at the gate.
-      ...departureObstacles(other, derived, { ...(await this.recordAlone(tx, other, journey)), parentElsewhere: false }, departedAt, now),
-      ...(journey === undefined ? [] : journeyObstacles([journey], await this.journeys.reviewedPlan(tx, other), departedAt)),
-      ...(await consentObstacles(tx, other, now)),
-      ...(await hindsightObstacles(tx, other.returnId, departedAt)),
-    ];
+    // Whether a parent leaves with the other is asked at the other's own departure: it may be this very one.
+    // A doubt about who that is counts here too, or the adult would leave and the child be kept at the gate.
+    const record = { ...(await this.recordAlone(tx, other, journey)), parentElsewhere: false };
+    const obstacles = await this.obstacles(tx, other, derived, record, journey === undefined ? null : [journey], { now, departedAt });
     return obstacles.length === 0;
   }
 

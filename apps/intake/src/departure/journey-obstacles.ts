@@ -1,7 +1,7 @@
 import { HOUR_MS } from '@safeguard/contracts';
+import type { GuardObstacle } from '../clearance/guard-table.js';
 import { routeRefusals } from '../journey/route.js';
 import type { ReviewedPlan, Route, RouteRefusal } from '../journey/route.js';
-import type { DepartureObstacle } from './departure-obstacles.js';
 
 /** Boarding closes some hours before, and a flight leaves late; further off it is another journey. */
 const EARLY_HOURS = 12;
@@ -26,7 +26,7 @@ export const isLeftOn = ({ departsAt, arrivesAt }: Omit<Journey, 'route'>, depar
  * is not on record, nor at another time than it says. A changed flight is a changed journey first. Where it goes is
  * compared once more: destination, transit and days of travel may have been revised since it was planned.
  */
-export function journeyObstacles(journeys: readonly Journey[], plan: ReviewedPlan, departedAt: Date): DepartureObstacle[] {
+export function journeyObstacles(journeys: readonly Journey[], plan: ReviewedPlan, departedAt: Date): GuardObstacle[] {
   const [journey, ...others] = journeys;
   if (journey === undefined) return [{ guard: 'case', about: ['no-journey'] }];
   if (others.length > 0) return [{ guard: 'case', about: ['several-journeys'] }];
