@@ -21,6 +21,7 @@ import { HandoverModule } from './handover/handover.module.js';
 import { IdentityVaultModule } from './identity-vault/identity-vault.module.js';
 import { ImportsModule } from './imports/imports.module.js';
 import { IntakeConfig } from './intake.config.js';
+import { ENTITIES } from './intake.entities.js';
 import { KeyStoreModule } from './key-store/key-store.module.js';
 import { authoritiesOf } from './planned-return/authorities.queries.js';
 import { RegistrationModule } from './planned-return/registration.module.js';
@@ -43,9 +44,9 @@ export class IntakeModule implements OnModuleInit {
       module: IntakeModule,
       imports: [
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
-        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
-        PersistenceModule.forRoot({ name: 'projections', url: config.INTAKE_PROJECTIONS_DATABASE_URL, entities: [] }),
-        PersistenceModule.forRoot({ name: 'worker', url: config.INTAKE_WORKER_DATABASE_URL, entities: [], poolSize: 2 }),
+        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
+        PersistenceModule.forRoot({ name: 'projections', url: config.INTAKE_PROJECTIONS_DATABASE_URL, entities: ENTITIES }),
+        PersistenceModule.forRoot({ name: 'worker', url: config.INTAKE_WORKER_DATABASE_URL, entities: ENTITIES, poolSize: 2 }),
         MessagingModule.forRoot({
           service: 'intake',
           url: config.AMQP_URL,

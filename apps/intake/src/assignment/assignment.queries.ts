@@ -42,11 +42,3 @@ export async function attentionOf(tx: Tx, returnId: string): Promise<readonly st
 export async function moveToAuthority(tx: Tx, returnId: string, actId: string): Promise<void> {
   await tx.query('SELECT hand_over_case($1, $2)', [returnId, actId]);
 }
-
-/** The new authority says for itself that the approval holds. */
-export async function suspendForHandOver(tx: Tx, returnId: string, approvalId: string, at: Date): Promise<void> {
-  await tx.query(
-    'INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING',
-    [returnId, approvalId, ['handed-over'], at],
-  );
-}

@@ -10,6 +10,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { awaitingAnswer } from '../objection/objection.service.js';
+import { suspendApproval } from '../planned-return/approval-suspension.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { loggedRecord } from '../planned-return/recorded-digest.js';
@@ -19,15 +20,7 @@ import { expectedAt } from '../planned-return/silence.js';
 import { attentionOver } from '../planned-return/state-change.js';
 import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
-import {
-  attentionOf,
-  authoritiesAtWork,
-  endDeputyUnlessOf,
-  moveToAuthority,
-  setDeputy,
-  setResponsible,
-  suspendForHandOver,
-} from './assignment.queries.js';
+import { attentionOf, authoritiesAtWork, endDeputyUnlessOf, moveToAuthority, setDeputy, setResponsible } from './assignment.queries.js';
 import { atWorkSince } from './at-work.js';
 import { refuseUnknownOfficers } from './known-officer.service.js';
 
@@ -135,9 +128,8 @@ export class AssignmentService {
         );
         await putOnRecord(tx, standing, repeated);
         await this.keep(tx, standing, recorded, { kind: 'authority', assignee: to });
-        if (standing.approval !== null && standing.departure === null) {
-          await suspendForHandOver(tx, standing.returnId, standing.approval.approvalId, now);
-        }
+        // The new authority must re-confirm the approval.
+        if (standing.departure === null) await suspendApproval(tx, standing, ['handed-over'], now);
         // Under the keys they had, by which the former authority's are closed.
         const there = { ...standing, organisation: to };
         const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.standingAgain(tx, there, now))];

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { Draft } from './draft.entity.js';
 
 export interface DraftRow {
   readonly returnId: string;
@@ -25,13 +26,8 @@ export async function insertDraft(tx: Tx, draft: NewDraft): Promise<void> {
     [draft.returnId, draft.caseRef, draft.organisation, draft.at, draft.userId],
   );
   await tx.query('INSERT INTO case_key (return_id, created_at) VALUES ($1, $2)', [draft.returnId, draft.at]);
-  await tx.query('INSERT INTO draft (return_id, key_id, sealed, touched_at, touched_by) VALUES ($1, $2, $3, $4, $5)', [
-    draft.returnId,
-    draft.keyId,
-    draft.sealed,
-    draft.at,
-    draft.userId,
-  ]);
+  const { returnId, keyId, sealed, at: touchedAt, userId: touchedBy } = draft;
+  await tx.getRepository(Draft).insert({ returnId, keyId, sealed, touchedAt, touchedBy });
 }
 
 /** A draft of the caller's organisation, locked: submitted, replaced or discarded by one at a time. */
@@ -43,10 +39,6 @@ export async function lockDraft(tx: Tx, caseRef: string): Promise<DraftRow | und
     [caseRef],
   );
   return rows[0];
-}
-
-export async function replaceDraft(tx: Tx, returnId: string, sealed: Buffer, userId: string, at: Date): Promise<void> {
-  await tx.query('UPDATE draft SET sealed = $2, touched_at = $3, touched_by = $4 WHERE return_id = $1', [returnId, sealed, at, userId]);
 }
 
 /** Erased with its key and everything else: nothing of it was sent anywhere. */

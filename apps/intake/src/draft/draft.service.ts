@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { Injectable, Logger } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import { isAllowedIn } from '@safeguard/identity';
@@ -5,7 +6,6 @@ import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
-import { createHash } from 'node:crypto';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -16,7 +16,8 @@ import type { ReturnInput } from '../planned-return/read-return.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import type { RegistrationAnswer } from '../planned-return/registration.service.js';
 import { fieldProblems } from '../planned-return/revision.service.js';
-import { deleteDraft, insertDraft, lockDraft, replaceDraft } from './draft.queries.js';
+import { Draft } from './draft.entity.js';
+import { deleteDraft, insertDraft, lockDraft } from './draft.queries.js';
 import type { DraftRow } from './draft.queries.js';
 
 export interface DraftAnswer {
@@ -60,7 +61,7 @@ export class DraftService {
       const draft = await this.lock(tx, caller, caseRef);
       refuseChanged(draft, read);
       const sealed = vault.seal(`draft:${draft.keyId}`, contents);
-      await replaceDraft(tx, draft.returnId, sealed, caller.userId, this.clock.now());
+      await tx.getRepository(Draft).update(draft.returnId, { sealed, touchedAt: this.clock.now(), touchedBy: caller.userId });
       await this.audit(tx, caller, caseRef, 'replace-draft');
       return { ...answerOf(caseRef), draftVersion: versionOf(sealed) };
     });

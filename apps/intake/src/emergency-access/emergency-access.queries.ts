@@ -7,24 +7,6 @@ export interface SealedIdentity {
   readonly sealed: Buffer | null;
 }
 
-export async function openEmergency(
-  tx: Tx,
-  access: {
-    readonly id: string;
-    readonly returnId: string;
-    readonly userId: string;
-    readonly role: string;
-    readonly at: Date;
-    readonly until: Date;
-    readonly actId: string;
-  },
-): Promise<void> {
-  await tx.query(
-    `INSERT INTO emergency_access (emergency_access_id, return_id, user_id, role, opened_at, expires_at, act_id) VALUES ($1, $2, $3, $4, $5, $6, $7)`,
-    [access.id, access.returnId, access.userId, access.role, access.at, access.until, access.actId],
-  );
-}
-
 /**
  * Persons whose identity the caller may open now: row-level security decides. With them who was erased, so that nobody looks for more.
  * `consent`: only those who agree to that. An emergency that is open besides shows everybody to the database.

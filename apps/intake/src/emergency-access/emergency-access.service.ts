@@ -13,7 +13,8 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Identity } from '../identity-vault/sealed-values.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
 import type { EmergencyDto } from './emergency-access.dto.js';
-import { isEmergencyOpen, openEmergency, openIdentities, partnerMayKnow } from './emergency-access.queries.js';
+import { EmergencyAccess } from './emergency-access.entity.js';
+import { isEmergencyOpen, openIdentities, partnerMayKnow } from './emergency-access.queries.js';
 
 export interface OpenedPerson {
   readonly personRef: string;
@@ -67,7 +68,8 @@ export class EmergencyAccessService {
         reasons: dto.reasons,
         payload,
       });
-      await openEmergency(tx, { id: newId(), returnId: standing.returnId, userId: caller.userId, role, at, until, actId });
+      const access = { returnId: standing.returnId, userId: caller.userId, role, openedAt: at, expiresAt: until, actId };
+      await tx.getRepository(EmergencyAccess).insert({ emergencyAccessId: newId(), ...access });
       return { result: { expiresAt: until.toISOString() }, alerts: [raised('AL-30', standing, { at, subject: actId })] };
     });
   }

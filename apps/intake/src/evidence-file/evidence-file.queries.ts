@@ -1,32 +1,18 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES } from '@safeguard/contracts';
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { Any } from 'typeorm';
 import { PASSED_ON, presentSince } from '../planned-return/present-since.js';
 import type { FileKind } from './file-kind.js';
 import type { FiledBy, FiledFile, FileTarget, Filing } from './filing.js';
+import { StoredFile } from './stored-file.entity.js';
 import type { Filer, FileThere } from './whose-file.js';
 
 type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & Filer & { readonly sealed: Buffer; readonly isReport: boolean };
 
-export async function noteReceiving(tx: Tx, fileId: string, userId: string, at: Date): Promise<void> {
-  await tx.query(`INSERT INTO stored_file (file_id, received_by, state, received_at) VALUES ($1, $2, 'receiving', $3)`, [
-    fileId,
-    userId,
-    at,
-  ]);
-}
-
-export async function noteRefused(tx: Tx, fileId: string): Promise<void> {
-  await tx.query(`UPDATE stored_file SET state = 'refused' WHERE file_id = $1`, [fileId]);
-}
-
 /** Waits for whoever is filing it at this moment. */
 export async function isUnfiled(tx: Tx, fileId: string): Promise<boolean> {
   return (await tx.query<unknown[]>(`SELECT FROM stored_file WHERE file_id = $1 AND state = 'receiving' FOR UPDATE`, [fileId])).length > 0;
-}
-
-export async function forgetReceived(tx: Tx, fileId: string): Promise<void> {
-  await tx.query(`DELETE FROM stored_file WHERE file_id = $1 AND state = 'receiving'`, [fileId]);
 }
 
 /** Cases as far as the caller sees them, and how the caller stands to them. */
@@ -101,10 +87,8 @@ export async function finishReceived(
   tx: Tx,
   file: { readonly fileId: string; readonly state: string; readonly kind: FileKind; readonly bytes: number; readonly mark: string },
 ): Promise<void> {
-  await tx.query(
-    `UPDATE stored_file SET state = $2, media_type = $3, bytes = $4, content_mark = $5 WHERE file_id = $1 AND state = 'receiving'`,
-    [file.fileId, file.state, file.kind, file.bytes, file.mark],
-  );
+  const { fileId, state, kind: mediaType, bytes, mark: contentMark } = file;
+  await tx.getRepository(StoredFile).update({ fileId, state: 'receiving' }, { state, mediaType, bytes, contentMark });
 }
 
 /** Files a document on one case or many with one statement: act, file, its key for the case, and the records that it stands behind. */
@@ -187,7 +171,7 @@ export async function abandonedFiles(tx: Tx, before: Date, limit: number): Promi
 }
 
 export async function deleteAbandoned(tx: Tx, fileIds: readonly string[]): Promise<void> {
-  await tx.query(`DELETE FROM stored_file WHERE file_id = ANY ($1)`, [fileIds]);
+  await tx.getRepository(StoredFile).delete({ fileId: Any(fileIds) });
 }
 
 /** Files of which no case has a key any more: nobody can open them, so nobody keeps them. */
@@ -205,5 +189,5 @@ export async function erasedFiles(tx: Tx, limit: number): Promise<string[]> {
 }
 
 export async function noteErased(tx: Tx, fileIds: readonly string[]): Promise<void> {
-  await tx.query(`UPDATE stored_file SET state = 'erased' WHERE file_id = ANY ($1)`, [fileIds]);
+  await tx.getRepository(StoredFile).update({ fileId: Any(fileIds) }, { state: 'erased' });
 }

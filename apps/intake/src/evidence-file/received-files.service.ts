@@ -7,11 +7,12 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { FileStore } from './file-store.js';
-import { forgetReceived, isUnfiled, noteReceiving, noteRefused, sameOnCase } from './evidence-file.queries.js';
+import { isUnfiled, sameOnCase } from './evidence-file.queries.js';
 import { loadFile, refusedFile } from './file-content.loader.js';
 import type { FileKind } from './file-kind.js';
 import { FileDamaged, newFileKey, openFile } from './file-seal.js';
+import { FileStore } from './file-store.js';
+import { StoredFile } from './stored-file.entity.js';
 import { VirusScanner } from './virus-scanner.client.js';
 
 /** A file that came in whole, sealed with a key of its own; it belongs to nothing until `EvidenceFileService` files it. */
@@ -49,7 +50,9 @@ export class ReceivedFiles {
   async receive(context: AccessContext, subject: string, content: AsyncIterable<Uint8Array>): Promise<ReceivedFile> {
     const path = await this.incoming();
     const fileId = newId();
-    await this.transactions.run(context, (tx) => noteReceiving(tx, fileId, context.userId, this.clock.now()));
+    await this.transactions.run(context, (tx) =>
+      tx.getRepository(StoredFile).insert({ fileId, receivedBy: context.userId, state: 'receiving', receivedAt: this.clock.now() }),
+    );
     try {
       const received = await this.load(context, subject, fileId, join(path, fileId), content);
       await this.store.keep(fileId, join(path, fileId));
@@ -66,7 +69,7 @@ export class ReceivedFiles {
   async discard(context: AccessContext, fileId: string): Promise<void> {
     if (!(await this.transactions.run(context, (tx) => isUnfiled(tx, fileId)))) return;
     await this.store.remove(fileId);
-    await this.transactions.run(context, (tx) => forgetReceived(tx, fileId));
+    await this.transactions.run(context, (tx) => tx.getRepository(StoredFile).delete({ fileId, state: 'receiving' }));
   }
 
   /**
@@ -131,7 +134,7 @@ export class ReceivedFiles {
   private async refuse(context: AccessContext, subject: string, fileId: string): Promise<void> {
     await this.transactions.run(context, async (tx) => {
       const now = this.clock.now();
-      await noteRefused(tx, fileId);
+      await tx.getRepository(StoredFile).update({ fileId }, { state: 'refused' });
       await recordAudit(tx, { action: 'return.evidence', caller: context, subject, detail: { fileId, refused: 'file-infected' } }, now);
     });
   }

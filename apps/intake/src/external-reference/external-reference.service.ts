@@ -6,7 +6,15 @@ import { Clock, Problem } from '@safeguard/platform';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { ExternalReferenceDto } from './external-reference.dto.js';
-import { dropReference, isErasedOnceLocked, noteKey, putReference } from './external-reference.queries.js';
+import { ExternalReference } from './external-reference.entity.js';
+import { isErasedOnceLocked, noteKey } from './external-reference.queries.js';
+
+const rowOf = ({ organisation }: Caller, returnId: string, { system, number }: ExternalReferenceDto): ExternalReference => ({
+  organisation,
+  system,
+  number,
+  returnId,
+});
 
 /** The authority's own file numbers: unique in an organisation, no part of any revision (design 10, ruling 1). */
 @Injectable()
@@ -27,7 +35,10 @@ export class ExternalReferenceService {
       if (await isErasedOnceLocked(tx, returnId))
         throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
       const said = await this.told(tx, returnId, reference);
-      if (!(await putReference(tx, caller.organisation, returnId, reference))) {
+      const references = tx.getRepository(ExternalReference);
+      const row = rowOf(caller, returnId, reference);
+      await references.createQueryBuilder().insert().values(row).orIgnore().execute();
+      if (!(await references.existsBy(row))) {
         throw new Problem('reference-taken', 409, 'This file number belongs to another case of your organisation.');
       }
       await this.audit(tx, caller, caseRef, { act: 'put-reference', ...said });
@@ -38,8 +49,8 @@ export class ExternalReferenceService {
     return this.transactions.answer(caller, async (tx) => {
       const returnId = await this.own(tx, caller, caseRef);
       const said = await this.told(tx, returnId, reference);
-      if (!(await dropReference(tx, caller.organisation, returnId, reference)))
-        throw new Problem('not-found', 404, 'This case has no such file number.');
+      const { affected } = await tx.getRepository(ExternalReference).delete(rowOf(caller, returnId, reference));
+      if (affected === 0) throw new Problem('not-found', 404, 'This case has no such file number.');
       await this.audit(tx, caller, caseRef, { act: 'drop-reference', ...said });
     });
   }

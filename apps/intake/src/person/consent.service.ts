@@ -5,15 +5,16 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
-import { raised, subjectOf } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService, changedSince } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { refusedElsewhere } from '../handover/handed-over.service.js';
+import { suspendApproval } from '../planned-return/approval-suspension.service.js';
 import { BareRevisionService } from '../planned-return/bare-revision.service.js';
-import type { CaseStanding } from '../planned-return/case-standing.js';
 import { haltedOnTheWay, noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
+import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
@@ -34,7 +35,6 @@ import {
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
-  suspendWithoutConsent,
   wasConsentTakenBack,
 } from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
@@ -233,8 +233,9 @@ export class ConsentService {
     if (isRelied) await this.halt(tx, standing, recorded.recordedAt);
   }
 
-  private async halt(tx: Tx, { returnId, approval, departure }: CaseStanding, at: Date): Promise<void> {
-    if (approval !== null && departure === null) await suspendWithoutConsent(tx, returnId, approval.approvalId, at);
+  /** A withdrawn consent suspends the approval at once, whatever becomes of the facts. */
+  private async halt(tx: Tx, standing: CaseStanding, at: Date): Promise<void> {
+    if (standing.departure === null) await suspendApproval(tx, standing, ['G-11', 'SG-23'], at);
   }
 
   /**

@@ -58,14 +58,6 @@ export async function wasConsentTakenBack(tx: Tx, returnId: string): Promise<boo
   return rows[0]?.was ?? true;
 }
 
-/** Whoever no longer agrees halts the return at once, whatever becomes of its facts. */
-export async function suspendWithoutConsent(tx: Tx, returnId: string, approvalId: string, at: Date): Promise<void> {
-  await tx.query(
-    `INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-11,SG-23}', $3) ON CONFLICT DO NOTHING`,
-    [returnId, approvalId, at],
-  );
-}
-
 /** Whether nothing that this person said later is on record of that consent; of two words at one instant the no counts. */
 export async function isNewestWord(tx: Tx, { consentId, personRef, code, at, given }: ConsentRow): Promise<boolean> {
   const rows = await tx.query<unknown[]>(

@@ -7,15 +7,16 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { JourneyService } from '../journey/journey.service.js';
+import { suspendApproval } from '../planned-return/approval-suspension.service.js';
 import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { AUTHORITY } from '../planned-return/taking-back.service.js';
-import type { RecheckDto } from './recheck.dto.js';
 import { RECHECKS } from './recheck-kind.js';
-import { awaitsPaper, suspendApproval } from './recheck.queries.js';
+import type { RecheckDto } from './recheck.dto.js';
+import { awaitsPaper } from './recheck.queries.js';
 
 const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
@@ -62,10 +63,7 @@ export class RecheckService {
       });
       const { safeguard } = RECHECKS[kind];
       // First, since the guard suspends with the row of the look, and cannot name the safeguard.
-      if (fails && standing.approval !== null) {
-        const { approvalId } = standing.approval;
-        await suspendApproval(tx, { returnId: standing.returnId, approvalId, causes: ['G-11', safeguard], at: now });
-      }
+      if (fails) await suspendApproval(tx, standing, ['G-11', safeguard], now);
       await this.acts.effect(tx, standing, recorded, 'recheck', {
         recheck_id: newId(),
         kind,

@@ -1,64 +1,10 @@
 import { dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { SuspensionSource } from './suspension-refusal.js';
+import type { SuspensionOrder } from './suspension-order.entity.js';
 
-export interface SuspensionRow {
-  readonly suspensionId: string;
-  readonly organisation: string | null;
-  readonly country: string | null;
-  readonly source: SuspensionSource;
-  readonly orderedBy: string;
-  readonly orderedRole: string;
-  readonly orderedOrganisation: string;
-  readonly document: string | null;
-  readonly reasons: string;
-  readonly orderedAt: Date;
-}
-
-export interface ListedSuspension extends SuspensionRow {
+export interface ListedSuspension extends SuspensionOrder {
   readonly endedAt: Date | null;
   readonly endReasons: string | null;
-}
-
-export async function insertSuspension(tx: Tx, row: SuspensionRow): Promise<void> {
-  await tx.query(
-    `INSERT INTO suspension_order (suspension_order_id, organisation, country, source, ordered_by, ordered_role, ordered_organisation,
-                                   document, reasons, ordered_at)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-    [
-      row.suspensionId,
-      row.organisation,
-      row.country,
-      row.source,
-      row.orderedBy,
-      row.orderedRole,
-      row.orderedOrganisation,
-      row.document,
-      row.reasons,
-      row.orderedAt,
-    ],
-  );
-}
-
-export async function insertSuspensionEnd(
-  tx: Tx,
-  end: { suspensionId: string; endedBy: string; document: string | null; reasons: string; endedAt: Date },
-): Promise<void> {
-  await tx.query(
-    'INSERT INTO suspension_order_end (suspension_order_id, ended_by, document, reasons, ended_at) VALUES ($1, $2, $3, $4, $5)',
-    [end.suspensionId, end.endedBy, end.document, end.reasons, end.endedAt],
-  );
-}
-
-export type FoundSuspension = Pick<SuspensionRow, 'organisation' | 'country' | 'source' | 'orderedRole' | 'orderedOrganisation'>;
-
-export async function findSuspension(tx: Tx, suspensionId: string): Promise<FoundSuspension | undefined> {
-  const rows = await tx.query<FoundSuspension[]>(
-    `SELECT organisation, country, source, ordered_role AS "orderedRole", ordered_organisation AS "orderedOrganisation"
-       FROM suspension_order WHERE suspension_order_id = $1`,
-    [suspensionId],
-  );
-  return rows[0];
 }
 
 /** Whether the caller sees any return of it, open or not. */
@@ -75,7 +21,7 @@ interface ReturnsUnder {
 /** Open returns that the caller sees and an order is about. It holds nobody who has left. */
 export async function returnsUnder(
   tx: Tx,
-  { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>,
+  { organisation, country }: Pick<SuspensionOrder, 'organisation' | 'country'>,
 ): Promise<ReturnsUnder> {
   const [counts] = await tx.query<[ReturnsUnder]>(
     `SELECT count(*)::int AS returns,
@@ -92,7 +38,7 @@ export async function returnsUnder(
 /** Whether of those returns somebody is on the way, or was approved for a day within the next three. */
 export async function isAnybodyLeaving(
   tx: Tx,
-  { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>,
+  { organisation, country }: Pick<SuspensionOrder, 'organisation' | 'country'>,
   at: Date,
 ): Promise<boolean> {
   const rows = await tx.query<object[]>(

@@ -8,18 +8,11 @@ import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transact
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
+import { SuspensionOrderEnd } from './suspension-order-end.entity.js';
+import { SuspensionOrder } from './suspension-order.entity.js';
 import { DOCUMENT_REQUIRED, suspensionRefusals, UNKNOWN_AUTHORITY } from './suspension-refusal.js';
 import type { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
-import {
-  findSuspension,
-  insertSuspension,
-  insertSuspensionEnd,
-  isAnybodyLeaving,
-  isKnownAuthority,
-  listSuspensions,
-  returnsUnder,
-} from './suspension.queries.js';
-import type { FoundSuspension } from './suspension.queries.js';
+import { isAnybodyLeaving, isKnownAuthority, listSuspensions, returnsUnder } from './suspension.queries.js';
 
 const PAGE = 50;
 
@@ -49,7 +42,7 @@ export class SuspensionService {
       const { source } = dto;
       const ordered = { orderedBy: caller.userId, orderedRole: role, orderedOrganisation: caller.organisation, orderedAt: at };
       const sealed = this.sealed(suspensionId, dto);
-      await insertSuspension(tx, { suspensionId, ...target, source, ...sealed, ...ordered });
+      await tx.getRepository(SuspensionOrder).insert({ suspensionId, ...target, source, ...sealed, ...ordered });
       const detail = { ...target, source, role, ...digestsOf(sealed) };
       await recordAudit(tx, { action: 'suspension.order', caller, subject: suspensionId, detail }, at);
       const under = await returnsUnder(tx, target);
@@ -62,14 +55,14 @@ export class SuspensionService {
   /** Approvals stay suspended until somebody entitled re-confirms each. */
   end(caller: Caller, suspensionId: string, dto: SuspensionEndDto): Promise<SuspensionAnswer> {
     return this.transactions.answer(caller, async (tx) => {
-      const order = await findSuspension(tx, suspensionId);
-      if (order === undefined) throw new Problem('not-found', 404, 'There is no such suspension.');
+      const order = await tx.getRepository(SuspensionOrder).findOneBy({ suspensionId });
+      if (order === null) throw new Problem('not-found', 404, 'There is no such suspension.');
       if (!mayEnd(caller, order))
         throw new Problem('forbidden', 403, 'A suspension is ended by those who ordered it; after a restore, by a monitor.');
       if (order.source === 'court' && dto.document === undefined) throw new FieldProblems([DOCUMENT_REQUIRED]);
       const at = this.clock.now();
       const sealed = this.sealed(`${suspensionId}:end`, dto);
-      await insertSuspensionEnd(tx, { suspensionId, endedBy: caller.userId, ...sealed, endedAt: at });
+      await tx.getRepository(SuspensionOrderEnd).insert({ suspensionId, endedBy: caller.userId, ...sealed, endedAt: at });
       await recordAudit(tx, { action: 'suspension.end', caller, subject: suspensionId, detail: digestsOf(sealed) }, at);
       await this.outbox.add(tx, [messageOf(AttentionCleared, { dedupeKey: keyOf(suspensionId), at: at.toISOString() })]);
       return { suspensionId, ...(await returnsUnder(tx, order)) };
@@ -114,7 +107,7 @@ export class SuspensionService {
 }
 
 /** Whose organisation ordered it, in the same role. What a restore ordered, any monitor who is not of that authority. */
-function mayEnd({ organisation, roles }: Caller, order: FoundSuspension): boolean {
+function mayEnd({ organisation, roles }: Caller, order: SuspensionOrder): boolean {
   const isTheirs =
     order.orderedOrganisation === SYSTEM.organisation ? order.organisation !== organisation : order.orderedOrganisation === organisation;
   return isTheirs && roles.some((role) => role === order.orderedRole);

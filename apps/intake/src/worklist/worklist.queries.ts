@@ -4,38 +4,6 @@ import type { Tx } from '@safeguard/persistence';
 import { awaitsSecondOfOthers, narrowedTo } from '../planned-return/narrowing.js';
 import type { Narrowing } from '../planned-return/narrowing.js';
 
-export interface StoredFilter<Filter> {
-  readonly savedFilterId: string;
-  readonly name: string;
-  readonly filter: Filter;
-}
-
-/** Row-level security gives the account its own. */
-export function savedFilters<Filter>(tx: Tx): Promise<StoredFilter<Filter>[]> {
-  return tx.query<StoredFilter<Filter>[]>(
-    'SELECT saved_filter_id AS "savedFilterId", name, filter FROM saved_filter ORDER BY name LIMIT 100',
-  );
-}
-
-/** Gives the id under which it is kept: the earlier one where the name was there. */
-export async function keepFilter(
-  tx: Tx,
-  { savedFilterId, name, filter }: StoredFilter<object>,
-  userId: string,
-  at: Date,
-): Promise<string | undefined> {
-  const rows = await tx.query<{ id: string }[]>(
-    `INSERT INTO saved_filter (saved_filter_id, user_id, name, filter, saved_at) VALUES ($1, $2, $3, $4, $5)
-     ON CONFLICT (user_id, name) DO UPDATE SET filter = excluded.filter, saved_at = excluded.saved_at RETURNING saved_filter_id AS id`,
-    [savedFilterId, userId, name, JSON.stringify(filter), at],
-  );
-  return rows[0]?.id;
-}
-
-export async function dropFilter(tx: Tx, savedFilterId: string): Promise<void> {
-  await tx.query('DELETE FROM saved_filter WHERE saved_filter_id = $1', [savedFilterId]);
-}
-
 /** Past this nobody counts: the first page of a long list costs the same whatever its length, and so does this. */
 const COUNTED = 1_000;
 /** So many of each state are asked whether a filter fits them. */

@@ -5,16 +5,9 @@ import { Clock, newId } from '@safeguard/platform';
 import { atWorkSince } from '../assignment/at-work.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { narrowingOf } from '../planned-return/narrowing.js';
-import type {
-  AssigneesView,
-  CountsQuery,
-  CountsView,
-  ReturnFilterDto,
-  SavedFilterDto,
-  SavedFiltersView,
-  SavedFilterView,
-} from './worklist.dto.js';
-import { assignees, countAwaitingSecond, countStates, dropFilter, keepFilter, savedFilters } from './worklist.queries.js';
+import { SavedFilter } from './saved-filter.entity.js';
+import type { AssigneesView, CountsQuery, CountsView, SavedFilterDto, SavedFiltersView, SavedFilterView } from './worklist.dto.js';
+import { assignees, countAwaitingSecond, countStates } from './worklist.queries.js';
 
 /** What people keep of their way through the list of returns, and to whom they can give a case. */
 @Injectable()
@@ -26,21 +19,30 @@ export class WorklistService {
   ) {}
 
   async filters(caller: Caller): Promise<SavedFiltersView> {
-    return { items: await this.transactions.run(caller, (tx) => savedFilters<ReturnFilterDto>(tx)) };
+    const saved = await this.transactions.run(caller, (tx) => tx.getRepository(SavedFilter).find({ order: { name: 'ASC' }, take: 100 }));
+    return { items: saved.map(({ savedFilterId, name, filter }) => ({ savedFilterId, name, filter })) };
   }
 
   keep(caller: Caller, { name, filter }: SavedFilterDto): Promise<SavedFilterView> {
     return this.transactions.answer(caller, async (tx) => {
-      const savedFilterId = newId();
-      const kept = await keepFilter(tx, { savedFilterId, name, filter }, caller.userId, this.clock.now());
-      return { savedFilterId: kept ?? savedFilterId, name, filter };
+      const filters = tx.getRepository(SavedFilter);
+      const { userId } = caller;
+      // A filter of the same name keeps its id.
+      await filters
+        .createQueryBuilder()
+        .insert()
+        .values({ savedFilterId: newId(), userId, name, filter, savedAt: this.clock.now() })
+        .orUpdate(['filter', 'saved_at'], ['user_id', 'name'])
+        .execute();
+      const { savedFilterId } = await filters.findOneByOrFail({ userId, name });
+      return { savedFilterId, name, filter };
     });
   }
 
   /** Somebody else's is not there; one that is gone is gone. */
   async drop(caller: Caller, savedFilterId: string): Promise<void> {
     await this.transactions.answer(caller, async (tx) => {
-      await dropFilter(tx, savedFilterId);
+      await tx.getRepository(SavedFilter).delete({ savedFilterId });
       return {};
     });
   }
