@@ -5,13 +5,13 @@ import { DataSource } from 'typeorm';
 import { addPerson, approve, becomes, Connections, givenCase, OLGA, SARA } from '../../test/case-file.js';
 import { departureRows } from '../../test/departure-rows.js';
 import { CaseActService } from '../act/case-act.service.js';
+import { SCHEMA } from '../database/index.js';
 import { JourneyService } from '../journey/journey.service.js';
-import { MIGRATIONS } from '../migrations/index.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { DepartureService } from './departure.service.js';
 
-const database = await testDatabase('intake', MIGRATIONS);
+const database = await testDatabase('intake', SCHEMA);
 const connections = new Connections(database);
 const acts = await connections.open('intake_acts');
 const projections = await connections.open('intake_projections');

@@ -3,7 +3,7 @@ import { PROCESS_RULES } from '../rules/process-rules.js';
 
 const FILE_KEPT_MONTHS = PROCESS_RULES.retention.file.months;
 const REPORTS_KEPT_MONTHS = PROCESS_RULES.retention.healthReports.months;
-export const RECORD_KEPT_MONTHS = PROCESS_RULES.retention.record.months;
+const RECORD_KEPT_MONTHS = PROCESS_RULES.retention.record.months;
 /** Fewer cases alike are a small cell: who knows one of them from outside would find the rest of what is on file. */
 export const CROWD = 5;
 

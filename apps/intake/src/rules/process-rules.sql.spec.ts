@@ -4,15 +4,15 @@ import { act, addPerson, approve, becomes, Connections, givenCase, OLGA, OMAR, r
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { departureRows } from '../../test/departure-rows.js';
 import { GUARD_TABLE } from '../clearance/guard-table.js';
+import { SCHEMA } from '../database/index.js';
 import { requiredSignatures } from '../decision/required-signatures.js';
-import { MIGRATIONS } from '../migrations/index.js';
 import { objectionWindowWorkingDays } from '../notified/objection-window.js';
 import { dueAt } from '../time/timers.js';
 import { PROCESS_RULES } from './process-rules.js';
 
 // The database guards hold their own literals. Each test takes a value from process.yaml and probes the guard on both sides of it.
 
-const database = await testDatabase('intake', MIGRATIONS);
+const database = await testDatabase('intake', SCHEMA);
 const connections = new Connections(database);
 const acts = await connections.open('intake_acts');
 const projections = await connections.open('intake_projections');
