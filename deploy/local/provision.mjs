@@ -102,7 +102,7 @@ export async function checkPersonKey({ DATABASE_URL, INTAKE_PERSON_KEY_FILE: fil
 }
 
 async function opensKeyStore(adminUrl, keys) {
-  const { LocalWrapper } = await import(`${DIST}apps/intake/src/key-store/local-wrapper.js`);
+  const { LocalWrapper } = await import(`${DIST}apps/intake/src/vault/key-store/local-wrapper.js`);
   const { rows } = await withClient(databaseUrl(adminUrl, KEY_STORE.database), (store) =>
     store.query('SELECT name AS id, kek, wrapped FROM store_secret'),
   );

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
-import { LocalWrapper } from '../../apps/intake/src/key-store/local-wrapper.js';
+import { LocalWrapper } from '../../apps/intake/src/vault/key-store/local-wrapper.js';
 import { build, buildIsCurrent } from './install.mjs';
 import { DATABASE_ROLES, DATABASES } from './runtime/services.mjs';
 import { startPostgres } from './servers/postgres.mjs';

@@ -17,11 +17,11 @@ import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
 
 const persons = Number(process.env.IDENTITY_PERSONS ?? 1_000_000);
 const dist = (path) => import(new URL(`../../dist/apps/intake/src/${path}`, import.meta.url).href);
-const { findByTokens } = await dist('planned-return/return-view.queries.js');
-const { ReturnListService } = await dist('planned-return/return-list.service.js');
-const { KeyStore } = await dist('key-store/key-store.service.js');
-const { LocalWrapper } = await dist('key-store/local-wrapper.js');
-const { IdentityVault } = await dist('identity-vault/identity-vault.service.js');
+const { findByTokens } = await dist('casework/returns/return-view.queries.js');
+const { ReturnListService } = await dist('casework/returns/return-list.service.js');
+const { KeyStore } = await dist('vault/key-store/key-store.service.js');
+const { LocalWrapper } = await dist('vault/key-store/local-wrapper.js');
+const { IdentityVault } = await dist('vault/identity-vault/identity-vault.service.js');
 const persistence = (file) => import(new URL(`../../dist/libs/persistence/src/${file}`, import.meta.url).href);
 const { Transactions } = await persistence('index.js');
 const { AS_SERVICES_CONNECT } = await persistence('preparing-client.js');

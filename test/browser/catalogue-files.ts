@@ -10,7 +10,7 @@ const FOLDERS: ReadonlyMap<string, string> = new Map([
     .filter((path) => basename(path) === 'strings')
     .map((path) => [basename(dirname(path)), join(CONSOLE, path)] as const),
   ...readdirSync(VOCABULARY).map((name) => [name, join(VOCABULARY, name)] as const),
-  ['subject-export', 'apps/intake/src/subject-export/strings'],
+  ['subject-export', 'apps/intake/src/privacy/subject-export/strings'],
 ]);
 export const CATALOGUES = [...FOLDERS.keys()];
 

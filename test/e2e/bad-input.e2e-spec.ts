@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { DocumentSampleWorker } from '../../apps/intake/src/document-sample/document-sample.worker.js';
-import { StatisticsWorker } from '../../apps/intake/src/statistics/statistics.worker.js';
+import { DocumentSampleWorker } from '../../apps/intake/src/oversight/document-sample/document-sample.worker.js';
+import { StatisticsWorker } from '../../apps/intake/src/oversight/statistics/statistics.worker.js';
 import { baselineCase, inState, registered } from './cases.js';
 import { Mesh } from './mesh.js';
 

@@ -82,6 +82,6 @@ test('15.3.2: no call to somebody else follows a redirect, or is waited for with
   expect(calls.filter(({ call }) => !call.includes("redirect: 'error'")).map(({ name }) => name)).toEqual([]);
   // The bucket's deadline ends when its answer begins (file-store.spec.ts): a slow reader must not lose the download.
   expect(calls.filter(({ call }) => !call.includes('signal: AbortSignal.timeout(')).map(({ name }) => name)).toEqual([
-    'apps/intake/src/evidence-file/s3.store.ts',
+    'apps/intake/src/documents/evidence-file/s3.store.ts',
   ]);
 });

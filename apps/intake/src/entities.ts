@@ -1,11 +1,11 @@
-import { Draft } from './draft/draft.entity.js';
-import { EmergencyAccess } from './emergency-access/emergency-access.entity.js';
-import { StoredFile } from './evidence-file/stored-file.entity.js';
-import { ExternalReference } from './external-reference/external-reference.entity.js';
-import { ApprovalSuspension } from './planned-return/approval-suspension.entity.js';
-import { SuspensionOrderEnd } from './suspension/suspension-order-end.entity.js';
-import { SuspensionOrder } from './suspension/suspension-order.entity.js';
-import { SavedFilter } from './worklist/saved-filter.entity.js';
+import { Draft } from './registration/draft/draft.entity.js';
+import { EmergencyAccess } from './travel/emergency-access/emergency-access.entity.js';
+import { StoredFile } from './documents/evidence-file/stored-file.entity.js';
+import { ExternalReference } from './registration/external-reference/external-reference.entity.js';
+import { ApprovalSuspension } from './case/state/approval-suspension.entity.js';
+import { SuspensionOrderEnd } from './decision/suspension/suspension-order-end.entity.js';
+import { SuspensionOrder } from './decision/suspension/suspension-order.entity.js';
+import { SavedFilter } from './casework/worklist/saved-filter.entity.js';
 
 /** Every entity of the intake database. Use them through `tx.getRepository`, so that row-level security applies. */
 export const ENTITIES = [

@@ -1,5 +1,5 @@
 import { IsOptional, IsString, IsUrl, Length, Matches } from 'class-validator';
-import { EvidenceFileConfig } from './evidence-file/evidence-file.config.js';
+import { EvidenceFileConfig } from './documents/evidence-file/evidence-file.config.js';
 
 const POSTGRES = { protocols: ['postgres', 'postgresql'], require_tld: false };
 

@@ -1,9 +1,9 @@
 import { RabbitMqServer } from '@safeguard/messaging';
 import type { ServiceOptions } from '@safeguard/platform';
-import { UPLOAD_CONTENT_TYPES } from './evidence-file/evidence-file.controller.js';
-import { FILE_LIMIT_BYTES } from './evidence-file/file-content.loader.js';
-import { FORM_CONTENT_TYPES } from './evidence-request/evidence-link.controller.js';
-import { IMPORT_CONTENT_TYPES } from './imports/import-file.loader.js';
+import { UPLOAD_CONTENT_TYPES } from './documents/evidence-file/evidence-file.controller.js';
+import { FILE_LIMIT_BYTES } from './documents/evidence-file/file-content.loader.js';
+import { FORM_CONTENT_TYPES } from './documents/evidence-request/evidence-link.controller.js';
+import { IMPORT_CONTENT_TYPES } from './casework/imports/import-file.loader.js';
 import type { IntakeConfig } from './intake.config.js';
 import { IntakeModule } from './intake.module.js';
 

@@ -16,7 +16,7 @@ import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
 import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
 import { SCHEMA } from '../src/database/index.js';
-import { AgeingWorker } from '../src/planned-return/ageing.worker.js';
+import { AgeingWorker } from '../src/registration/revision/ageing.worker.js';
 import { Connections, givenCase } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
 import { MovingClock } from './moving-clock.js';

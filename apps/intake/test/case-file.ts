@@ -4,7 +4,7 @@ import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
 import { SharedClient } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
-import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
+import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
 import { EIGHT, safeguards } from './standing.js';
 
 export type IntakeRole = 'intake_acts' | 'intake_projections' | 'intake_worker';

@@ -1,5 +1,5 @@
-import { KEY_WRAPPER } from '../src/key-store/key-store.service.js';
-import type { KeyWrapper, PlainKey, WrappedKey } from '../src/key-store/key-wrapper.js';
+import { KEY_WRAPPER } from '../src/vault/key-store/key-store.service.js';
+import type { KeyWrapper, PlainKey, WrappedKey } from '../src/vault/key-store/key-wrapper.js';
 import type { ActingIntake } from './acting-intake.js';
 
 /** Longer than any other transaction keeps a case: what is still locked then, the one that asks has locked. */

@@ -23,7 +23,7 @@ import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
 import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
 import { SCHEMA } from '../src/database/index.js';
-import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
+import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
 import { Connections, DIGEST } from './case-file.js';
 import { EIGHT, safeguards } from './standing.js';
 

@@ -1,7 +1,7 @@
 import { SAFEGUARD_CODES, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { Residual, SafeguardEffect, ServiceCode, Standing } from '@safeguard/contracts';
-import type { Notification } from '../src/departure/departure-obstacles.js';
-import { daysToObject } from '../src/notified/objection-window.js';
+import type { Notification } from '../src/travel/departure/departure-obstacles.js';
+import { daysToObject } from '../src/travel/notified/objection-window.js';
 import type {
   Approval,
   CaseStanding,
@@ -11,9 +11,9 @@ import type {
   LiveDeparture,
   Objection,
   Review,
-} from '../src/planned-return/case-standing.js';
-import { newCaseStanding } from '../src/planned-return/case-standing.js';
-import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
+} from '../src/case/state/case-snapshot.js';
+import { newCaseStanding } from '../src/case/state/case-snapshot.js';
+import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
 
 /** A Monday, nine in the morning. */
 export const NOW = new Date('2026-03-02T09:00:00Z');

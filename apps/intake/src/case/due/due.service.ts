@@ -1,0 +1,54 @@
+import { Injectable } from '@nestjs/common';
+import { addDaysTo } from '@safeguard/contracts';
+import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
+import { CaseStateService } from '../state/case-state.service.js';
+import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
+import type { Among } from './due.queries.js';
+
+const BATCH = 200;
+const DRAFT_IDLE_DAYS = PROCESS_RULES.retention.draft.days;
+
+/** What happens because time passes: reviews and evidence end, signatures lapse, alerts fall due, drafts go. */
+@Injectable()
+export class DueService {
+  constructor(
+    @InjectTransactions('worker') private readonly transactions: Transactions,
+    private readonly states: CaseStateService,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+    private readonly retentionClock: RetentionClock,
+  ) {}
+
+  /** Derives again a batch of the returns whose time has come; after a stop this is how the service catches up. Returns how many. */
+  deriveDue(portions: Portions, among: Among = 'everybody'): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const now = this.clock.now();
+      const ids = (await portions.take(BATCH, (portion) => takeDueReturns(tx, among, now, portion))).map(({ returnId }) => returnId);
+      await this.derive(tx, ids, this.clock.now());
+      return ids.length;
+    });
+  }
+
+  private async derive(tx: Tx, returnIds: readonly string[], now: Date): Promise<void> {
+    const cases = await this.states.rederive(tx, returnIds, now);
+    const onTheWay = cases.filter(({ derived }) => derived.state === 'departed' || derived.state === 'departed-outside');
+    if (onTheWay.length > 0)
+      await holdForSilence(
+        tx,
+        onTheWay.map(({ standing }) => standing.returnId),
+      );
+  }
+
+  async eraseDrafts(): Promise<number> {
+    const idleSince = addDaysTo(await this.retentionClock.now(), -DRAFT_IDLE_DAYS);
+    const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, idleSince, BATCH));
+    await this.vault.forget(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
+    return erased.length;
+  }
+}

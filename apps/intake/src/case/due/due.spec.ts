@@ -1,0 +1,202 @@
+import { randomUUID } from 'node:crypto';
+import { Portions } from '@safeguard/platform';
+import { until } from '@safeguard/testing';
+import type pg from 'pg';
+import { act, approve, givenCase } from '../../../test/case-file.js';
+import type { CaseFile } from '../../../test/case-file.js';
+import { RunningIntake } from '../../../test/running-intake.js';
+import { KeyStore } from '../../vault/key-store/key-store.service.js';
+import { DueService } from './due.service.js';
+import { DueWorker } from './due.worker.js';
+
+const DAY = 86_400_000;
+let intake: RunningIntake;
+let acts: pg.Client;
+let projections: pg.Client;
+let due: DueService;
+
+beforeAll(async () => {
+  intake = await RunningIntake.start();
+  await intake.listen();
+  [acts, projections] = await Promise.all([intake.connections.open('intake_acts'), intake.connections.open('intake_projections')]);
+  due = intake.app.get(DueService);
+});
+afterAll(() => intake.stop());
+beforeEach(async () => {
+  await intake.moveTo(new Date());
+  await intake.forget();
+});
+
+const days = (n: number): Date => new Date(Date.now() + n * DAY);
+const rowOf = async ({
+  returnId,
+}: CaseFile): Promise<{ state: string; state_reasons: string[]; attention: string[]; next_change_at: Date | null }> =>
+  (
+    await intake.outside.query<{ state: string; state_reasons: string[]; attention: string[]; next_change_at: Date | null }>(
+      'SELECT state, state_reasons, attention, next_change_at FROM planned_return WHERE return_id = $1',
+      [returnId],
+    )
+  ).rows[0]!;
+/** Due from now on: what an act would have left behind. */
+const dueNow = (files: readonly CaseFile[]): Promise<unknown> =>
+  intake.outside.query('UPDATE planned_return SET next_change_at = $2 WHERE return_id = ANY ($1)', [
+    files.map(({ returnId }) => returnId),
+    intake.clock.now(),
+  ]);
+/** By whoever comes first: this test or the worker that runs beside it. */
+const settled = async (file: CaseFile, state: string): Promise<void> => {
+  await until(async () => {
+    await due.deriveDue(new Portions());
+    return (await rowOf(file)).state === state;
+  });
+};
+
+test('a review that expires suspends the approval, and says so (T-02, AL-07)', async () => {
+  const file = await givenCase(acts, projections);
+  await approve(acts, file);
+  await dueNow([file]);
+  await settled(file, 'approved');
+  await intake.moveTo(days(29));
+  await settled(file, 'suspended');
+  expect((await rowOf(file)).state_reasons).toContain('G-02');
+  const { rowCount } = await intake.outside.query('SELECT FROM approval_suspension WHERE return_id = $1', [file.returnId]);
+  expect(rowCount).toBe(1);
+  expect((await intake.said('return.suspended')).map(({ body }) => body['caseRef'])).toContain(file.caseRef);
+});
+
+test('an approval nobody used expires after T-16', async () => {
+  const file = await givenCase(acts, projections);
+  await approve(acts, file);
+  await intake.outside.query(`ALTER TABLE approval DISABLE TRIGGER ALL`);
+  await intake.outside.query(`UPDATE approval SET granted_at = granted_at - interval '30 days' WHERE return_id = $1`, [file.returnId]);
+  await intake.outside.query(`ALTER TABLE approval ENABLE TRIGGER ALL`);
+  await intake.moveTo(new Date(Date.now() + 60_000));
+  await dueNow([file]);
+  await settled(file, 'suspended');
+  expect((await rowOf(file)).state_reasons).toContain('T-16');
+});
+
+test('a review not there after T-01 alerts the operator once, and clears when it comes (AL-26)', async () => {
+  const file = await givenCase(acts, projections, { review: false });
+  await dueNow([file]);
+  await intake.moveTo(new Date(Date.now() + 2 * 3_600_000));
+  await until(async () => {
+    await due.deriveDue(new Portions());
+    return (await rowOf(file)).attention.includes('AL-26');
+  });
+  await dueNow([file]);
+  await due.deriveDue(new Portions());
+  const raised = (await intake.said('attention.raised')).filter(({ body }) => body['caseRef'] === file.caseRef);
+  expect(raised.map(({ body }) => body['code'])).toEqual(['AL-26']);
+  expect(raised[0]!.body['audience']).toEqual([{ role: 'operator' }]);
+});
+
+test('an objection nobody resolved within T-07 alerts; it is never resolved by silence (AL-12)', async () => {
+  const file = await givenCase(acts, projections);
+  const objectionId = randomUUID();
+  await acts.query(
+    `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'm', $3, $4)`,
+    [objectionId, file.returnId, days(-20), await act(acts, file.returnId, 'object')],
+  );
+  await dueNow([file]);
+  await settled(file, 'blocked');
+  expect((await rowOf(file)).attention).toEqual([`AL-12:${objectionId}`]);
+  await intake.moveTo(days(20));
+  await dueNow([file]);
+  await settled(file, 'blocked');
+});
+
+test('what the database suspended by itself is announced by the next round', async () => {
+  const file = await givenCase(acts, projections);
+  await approve(acts, file);
+  await acts.query(
+    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', now(), $2)`,
+    [file.returnId, await act(acts, file.returnId, 'stop')],
+  );
+  await intake.moveTo(new Date(Date.now() + 60_000));
+  const announced = await until(async () => {
+    await due.deriveDue(new Portions());
+    return (await intake.said('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
+  });
+  expect(announced.body['causes']).toContain('G-08');
+});
+
+test('after a stop the worker catches up, in batches, and two of them never take the same case', async () => {
+  const files: CaseFile[] = [];
+  for (let index = 0; index < 60; index += 1) files.push(await givenCase(acts, projections));
+  await intake.outside.query(
+    `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at, next_change_at)
+     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 900)`,
+  );
+  await dueNow(files);
+  const worker = intake.app.get(DueWorker);
+  await Promise.all([worker.runDue(), worker.runDue(), worker.runDue()]);
+  // The round that the service began by itself may still hold a batch, which these three passed over.
+  await until(async () => {
+    const { rowCount } = await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= $1', [intake.clock.now()]);
+    return rowCount === 0;
+  });
+  for (const file of files) expect((await rowOf(file)).state).toBe('ready-for-decision');
+  const changes = (await intake.said('return.status-changed')).map(({ body }) => body['caseRef']);
+  expect(new Set(changes).size).toBe(changes.length);
+});
+
+test('one case that cannot be derived stays due and holds up nobody', async () => {
+  const [bad, good] = [await givenCase(acts, projections), await givenCase(acts, projections)];
+  // The database and the service disagree: the guard's clock is ahead, the review has expired for it alone.
+  await approve(acts, bad);
+  await intake.outside.query(`UPDATE planned_return SET state = 'under-review' WHERE return_id = $1`, [bad.returnId]);
+  await intake.outside.query(`UPDATE guard_clock SET "offset" = '29 days'`);
+  await dueNow([bad, good]);
+  await until(async () => (await rowOf(good)).next_change_at! > intake.clock.now());
+  expect([(await rowOf(good)).state, (await rowOf(bad)).state]).toEqual(['ready-for-decision', 'under-review']);
+  await intake.moveTo(new Date());
+  await until(async () => (await rowOf(bad)).state === 'approved');
+});
+
+test('somebody who is cleared to travel does not wait for all that fell due before', async () => {
+  const traveller = await givenCase(acts, projections);
+  await approve(acts, traveller);
+  await dueNow([traveller]);
+  await settled(traveller, 'approved');
+  const backlog = `organisation = 'authority-with-backlog'`;
+  await intake.outside.query(
+    `WITH hers AS (UPDATE planned_return SET next_change_at = now() - interval '1 minute', announced_state = 'ready-for-decision' WHERE return_id = $1)
+     INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at, next_change_at)
+     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-with-backlog', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 500)`,
+    [traveller.returnId],
+  );
+  const after = `SELECT FROM planned_return WHERE ${backlog} AND age(xmin) < (SELECT age(xmin) FROM planned_return WHERE return_id = $1)`;
+  await until(async () => (await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= now()')).rowCount === 0);
+  expect((await intake.outside.query(after, [traveller.returnId])).rowCount).toBeGreaterThanOrEqual(300);
+});
+
+test('a draft idle for thirty days is erased with its persons and keys; a younger one and a submitted case stay', async () => {
+  const [old, young] = [randomUUID(), randomUUID()];
+  const keys = intake.app.get(KeyStore);
+  const keyOf = (id: string): string => id.replace(/^.{8}/, 'ffffffff');
+  for (const [id, touched] of [
+    [old, days(-31)],
+    [young, days(-29)],
+  ] as const) {
+    await acts.query(
+      `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at) VALUES ($1, gen_random_uuid(), 'authority-north', 0, 'draft', now(), now(), now())`,
+      [id],
+    );
+    await acts.query('INSERT INTO case_key (return_id, created_at) VALUES ($1, now())', [id]);
+    await acts.query(`INSERT INTO draft (return_id, key_id, sealed, touched_at, touched_by) VALUES ($1, $2, '\\x00', $3, 'u')`, [
+      id,
+      keyOf(id),
+      touched,
+    ]);
+    await keys.keep([id, keyOf(id)].map((key) => ({ id: key, bytes: Buffer.alloc(32, 1) })));
+  }
+  const file = await givenCase(acts, projections);
+  await due.eraseDrafts();
+  const { rows } = await intake.outside.query<{ return_id: string }>('SELECT return_id FROM planned_return WHERE return_id = ANY ($1)', [
+    [old, young, file.returnId],
+  ]);
+  expect(rows.map(({ return_id }) => return_id).sort()).toEqual([young, file.returnId].sort());
+  expect((await intake.outside.query('SELECT FROM case_key WHERE return_id = $1', [old])).rowCount).toBe(0);
+  expect([...(await keys.open([old, keyOf(old), young, keyOf(young)])).keys()].sort()).toEqual([young, keyOf(young)].sort());
+});

@@ -1,0 +1,44 @@
+import type { RiskReviewCompleted } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { listOfType, listParameter } from '../list-parameter.js';
+import { LOCKED } from '../locked-cases-sql.js';
+import type { AnsweredCase } from '../answered-cases.js';
+import { compactSafeguards } from './reviewed-safeguards.js';
+
+/** Every review stays on record, stale ones too; the highest version of the current revision counts. */
+const STORE = `
+  WITH ${LOCKED}, stored AS (
+    INSERT INTO risk_review (review_id, return_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
+                             destination_level, individual_level, overall_level, factors, child, safeguards, received_at)
+    SELECT d.review_id, l.return_id, d.version, d.revision, d.as_of, d.valid_until, d.profile_version, d.rulebook_digest, d.outcome_digest,
+           d.destination_level, d.individual_level, d.overall_level, coalesce(string_to_array(d.factors, ','), '{}'), d.child, d.safeguards, $16
+      FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'uuid')}, ${listOfType(3, 'int')}, ${listOfType(4, 'int')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'timestamptz')}, ${listOfType(7, 'bigint')}, ${listOfType(8, 'text')}, ${listOfType(9, 'text')},
+                  ${listOfType(10, 'text')}, ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'text')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'jsonb')})
+        AS d (case_ref, review_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
+              destination_level, individual_level, overall_level, factors, child, safeguards)
+      JOIN kept l ON l.case_ref = d.case_ref
+    ON CONFLICT DO NOTHING
+  )
+  SELECT return_id, case_ref FROM locked`;
+
+export async function storeReviews(tx: Tx, reviews: readonly RiskReviewCompleted[], at: Date): Promise<AnsweredCase[]> {
+  const rows: unknown = await tx.query(STORE, [
+    listParameter(reviews.map(({ caseRef }) => caseRef)),
+    listParameter(reviews.map(({ reviewId }) => reviewId)),
+    listParameter(reviews.map(({ version }) => version)),
+    listParameter(reviews.map(({ revision }) => revision)),
+    listParameter(reviews.map(({ asOf }) => asOf)),
+    listParameter(reviews.map(({ validUntil }) => validUntil)),
+    listParameter(reviews.map(({ profileVersion }) => profileVersion)),
+    listParameter(reviews.map(({ rulebookDigest }) => rulebookDigest)),
+    listParameter(reviews.map(({ outcomeDigest }) => outcomeDigest)),
+    listParameter(reviews.map(({ destinationLevel }) => destinationLevel)),
+    listParameter(reviews.map(({ individualLevel }) => individualLevel)),
+    listParameter(reviews.map(({ overallLevel }) => overallLevel)),
+    listParameter(reviews.map(({ factors }) => factors.join(','))),
+    listParameter(reviews.map(({ child }) => child)),
+    listParameter(reviews.map(({ safeguards }) => JSON.stringify(compactSafeguards(safeguards)))),
+    at,
+  ]);
+  return rows as AnsweredCase[];
+}

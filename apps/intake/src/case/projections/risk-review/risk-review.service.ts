@@ -1,0 +1,23 @@
+import { Injectable } from '@nestjs/common';
+import { RiskReviewCompleted } from '@safeguard/contracts';
+import type { RiskReviewsRenewed } from '@safeguard/contracts';
+import type { Received } from '@safeguard/messaging';
+import { AnswerService } from '../answer.service.js';
+import { storeReviews } from './risk-review.queries.js';
+
+/** What country-risk judged: recorded for every revision, read for the current one. */
+@Injectable()
+export class RiskReviewService {
+  constructor(private readonly answers: AnswerService) {}
+
+  record(batch: readonly Received<RiskReviewCompleted>[]): Promise<void> {
+    return this.answers.record(batch, storeReviews);
+  }
+
+  recordRenewed(batch: readonly Received<RiskReviewsRenewed>[]): Promise<void> {
+    return this.answers.recordShared(batch, reviewsIn, storeReviews);
+  }
+}
+
+const reviewsIn = ({ cases, ...outcome }: RiskReviewsRenewed): RiskReviewCompleted[] =>
+  cases.map((one) => Object.assign(new RiskReviewCompleted(), outcome, one));

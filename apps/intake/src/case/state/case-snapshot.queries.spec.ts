@@ -1,0 +1,164 @@
+import { ROLES } from '@safeguard/contracts';
+import { pagesReadBy, testDatabase } from '@safeguard/testing';
+import type { TestDatabase } from '@safeguard/testing';
+import { act, approve, Connections, givenCase } from '../../../test/case-file.js';
+import { SCHEMA } from '../../database/index.js';
+
+const OTHERS = 'generate_series(1, 20000)';
+const ID = 'gen_random_uuid()';
+const GENERAL_STOP = `
+  INSERT INTO suspension_order (suspension_order_id, organisation, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
+  VALUES (${ID}, 'authority-north', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), now())`;
+
+let database: TestDatabase;
+let connections: Connections;
+beforeAll(async () => {
+  database = await testDatabase('intake', SCHEMA);
+  connections = new Connections(database);
+});
+afterAll(async () => {
+  await connections.close();
+  await database.drop();
+});
+
+/** On a new connection, which has kept no plan. */
+async function pagesOf(role: 'owner' | 'intake_projections', statement: string, returnId: string): Promise<number> {
+  const client = await connections.open(role);
+  return pagesReadBy(client, () => client.query(statement, [[returnId]]));
+}
+
+test('the standing of a case costs the same when thousands of others were stopped and suspended', async () => {
+  const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
+  const file = await givenCase(acts, await connections.open('intake_projections'));
+  await approve(acts, file);
+  await acts.query(
+    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (${ID}, $1, 'm', 'monitor', now(), $2)`,
+    [file.returnId, await act(acts, file.returnId, 'stop')],
+  );
+  const pages = () => pagesOf('intake_projections', 'SELECT FROM case_standing($1)', file.returnId);
+  const alone = await pages();
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
+      SELECT ${ID}, ${ID}, ${ID}, 'm', 'senior-officer', now(), ${ID} FROM ${OTHERS};
+    INSERT INTO approval_suspension (approval_id, return_id, causes, suspended_at) SELECT ${ID}, ${ID}, '{G-04}', now() FROM ${OTHERS};
+    ANALYZE stop_end, approval_suspension`);
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
+test('so does the question who may not sign, among the acts of a small authority', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = () => pagesOf('owner', 'SELECT freers_elsewhere(id) FROM unnest($1::uuid[]) id', file.returnId);
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
+      SELECT ${ID}, ${ID}, 'submit', 'officer', 'olga', 'authority-north', 'account', now(), now() FROM generate_series(1, 500); ANALYZE act`);
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
+test('so does the search for her other files, when thousands of others are linked', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = () => pagesOf('owner', 'SELECT hold_for_earlier_files($1)', file.returnId);
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT md5((n / 20)::text)::uuid, md5((-n % 999)::text || '.')::uuid, now() FROM ${OTHERS} n`);
+  await outside.query('VACUUM ANALYZE earlier_file');
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
+test('what one file has left out of another is asked once for each pair of a batch, and not for a general stop', async () => {
+  const [acts, projections] = [await connections.open('intake_acts'), await connections.open('intake_projections')];
+  const ids: string[] = [];
+  for (let count = 0; count < 6; count += 1) ids.push((await givenCase(acts, projections)).returnId);
+  const outside = await connections.open('super');
+  await outside.query(
+    `BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL enable_seqscan = off; SET LOCAL track_functions = pl`,
+  );
+  await outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT unnest($1::uuid[]), unnest($2::uuid[]), now()', [
+    ids.slice(3),
+    ids.slice(0, 3),
+  ]);
+  await outside.query('SELECT FROM unnamed_files($1, $1)', [ids]);
+  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
+  const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('left_for'::regproc)::int AS calls`);
+  await outside.query('ROLLBACK');
+  expect(rows).toEqual([{ calls: ids.length }]);
+});
+
+test('a general stop suspends hundreds of approvals, each on record, and judges none of them', async () => {
+  const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
+  const file = await givenCase(acts, await connections.open('intake_projections'));
+  await approve(acts, file);
+  await outside.query('BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL track_functions = pl');
+  const other = `jsonb_build_object('return_id', md5('copy' || n), 'case_ref', ${ID}, 'approval_id', md5('approval' || n), 'seq', -n)`;
+  for (const table of ['planned_return', 'approval'])
+    await outside.query(
+      `INSERT INTO ${table} OVERRIDING SYSTEM VALUE
+       SELECT copy.* FROM ${table} t, generate_series(1, 400) n, jsonb_populate_record(t, ${other}) copy WHERE t.return_id = $1`,
+      [file.returnId],
+    );
+  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
+  const { rows } = await outside.query(`
+    SELECT (SELECT count(*) FROM planned_return WHERE state = 'approved')::int AS approved,
+           (SELECT count(*) FROM audit_entry WHERE action = 'approval.suspend' AND age(xmin) = 0)::int AS recorded,
+           pg_stat_get_xact_function_calls('clearance'::regproc) AS judged`);
+  await outside.query('ROLLBACK');
+  expect(rows).toEqual([{ approved: 0, recorded: 401, judged: null }]);
+});
+
+test('a child’s parent is not looked for among all returns', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = () => pagesOf('owner', 'SELECT FROM partings_of($1)', file.returnId);
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
+    SELECT ${ID}, ${ID}, 'authority-south', 0, 'draft', now(), now(), now() FROM ${OTHERS}; ANALYZE planned_return`);
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
+describe('who learns how a case stands', () => {
+  const LINK = '7d0c7d2e-5c0a-4d55-9d0e-3f6f1f0c2a11';
+  const AS_CALLER = `SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`;
+  const SHOWN_AND_TOLD = `SELECT ARRAY(SELECT return_id FROM planned_return WHERE return_id = ANY ($1) ORDER BY 1 FOR UPDATE) AS shown,
+                                 ARRAY(SELECT return_id FROM case_standing($1)) AS told`;
+  const ids: string[] = [];
+  let partner: string;
+  beforeAll(async () => {
+    const [acts, projections] = [await connections.open('intake_acts'), await connections.open('intake_projections')];
+    for (const given of [{}, { confirmed: null }, {}]) ids.push((await givenCase(acts, projections, given)).returnId);
+    const [shared, , draft] = ids as [string, string, string];
+    const outside = await connections.open('super');
+    await outside.query(`SET session_replication_role = replica;
+      UPDATE planned_return SET submitted_at = NULL, revision = 0, state = 'draft' WHERE return_id = '${draft}';
+      INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by)
+        SELECT unnest('{${shared},${draft}}'::uuid[]), 'let-in', 'representative', now(), 'olga';
+      INSERT INTO evidence_request (evidence_request_id, return_id, kinds, issuer_role, language, sealed, asked_by, asked_at, due_on, link_expires_at, act_id)
+        VALUES ('${LINK}', '${shared}', '{EV-25}', 'clinician', 'en', '', 'olga', now(), now(), 'infinity', ${ID})`);
+    partner = (await outside.query('SELECT organisation FROM support_confirmation WHERE return_id = $1', [shared])).rows[0].organisation;
+  });
+
+  test.each([
+    ['intake_acts', [0, 1, 2, 3]],
+    ['intake_projections', [0, 3]],
+    ['intake_worker', [0, 3]],
+  ] as const)('as %s: exactly those to whom row security shows the return', async (databaseRole, counts) => {
+    const client = await connections.open(databaseRole);
+    const callers = ['authority-north', 'authority-south', partner, 'system', ''].flatMap((organisation) =>
+      ['anybody', 'let-in', `link|${LINK}`].flatMap((user) =>
+        // A link carries no role of a partner.
+        [...ROLES, 'system', '']
+          .filter((role) => !(user.startsWith('link') && role.startsWith('partner')))
+          .map((role) => [organisation, user, role]),
+      ),
+    );
+    const seen = new Set<number>();
+    for (const caller of callers) {
+      await client.query(AS_CALLER, caller);
+      const [{ shown, told }] = (await client.query({ name: 'both', text: SHOWN_AND_TOLD, values: [ids] })).rows;
+      expect([caller, told]).toEqual([caller, shown]);
+      seen.add(shown.length);
+    }
+    expect(seen).toEqual(new Set(counts));
+  });
+});

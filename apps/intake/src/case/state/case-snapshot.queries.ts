@@ -1,0 +1,283 @@
+import { OWN_ACCOUNT } from '@safeguard/contracts';
+import type { IssuerRole, OverallLevel, ReturnState, Role, ServiceCode, DestinationLevel, IndividualLevel } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
+import type {
+  Approval,
+  ArrivalEvent,
+  Asked,
+  CaseStanding,
+  Confirmation,
+  Decision,
+  Halt,
+  Lift,
+  LiveDeparture,
+  Objection,
+  Suspension,
+  TakenOver,
+} from './case-snapshot.js';
+
+/** Instants come as milliseconds. */
+type Stored<T> = { readonly [K in keyof T]: T[K] extends Date ? number : T[K] extends Date | null ? number | null : T[K] };
+
+/** What only some cases have: null for those that were registered and answered and nothing else. */
+interface Acts {
+  declinedByPerson: ServiceCode[] | null;
+  decisions: Stored<Decision>[] | null;
+  lastRefusedAt: number | null;
+  approval: (Omit<Stored<Approval>, 'suspension'> & { suspension: Stored<Suspension> | null }) | null;
+  lifts: Lift[] | null;
+  objections: Stored<Objection>[] | null;
+  stops: Halt[] | null;
+  asked: { readonly requests: readonly Stored<{ issuer: IssuerRole; until: Date }>[]; readonly invited: readonly Role[] };
+  departure: Stored<LiveDeparture> | null;
+  admissionDisproved: boolean;
+  lookFailed: boolean;
+  bookedArrivalAt: number | null;
+  arrivals: Stored<ArrivalEvent>[] | null;
+  withdrawnAt: number | null;
+  closedAt: number | null;
+}
+
+const NO_ACTS: Acts = {
+  declinedByPerson: null,
+  decisions: null,
+  lastRefusedAt: null,
+  approval: null,
+  lifts: null,
+  objections: null,
+  stops: null,
+  asked: { requests: [], invited: [] },
+  departure: null,
+  admissionDisproved: false,
+  lookFailed: false,
+  bookedArrivalAt: null,
+  arrivals: null,
+  withdrawnAt: null,
+  closedAt: null,
+};
+
+/** Lists come as text, joined by commas: no code holds one. */
+interface Row {
+  return_id: string;
+  case_ref: string;
+  organisation: string;
+  party_id: string | null;
+  revision: number;
+  event_version: number;
+  submitted_at: number | null;
+  state: ReturnState;
+  state_since: number;
+  state_reasons: string;
+  announced_state: ReturnState | null;
+  attention: string;
+  next_change_at: number | null;
+  revision_recorded_at: number | null;
+  window_earliest: string | null;
+  window_latest: string | null;
+  destination_country: string | null;
+  destination_region: string | null;
+  own_wish: boolean;
+  child_without_parent: boolean;
+  evidence_ends: Record<string, string | null>;
+  additive_since: number;
+  review_id: string | null;
+  review_version: number;
+  review_as_of: number;
+  review_valid_until: number;
+  outcome_digest: string;
+  destination_level: DestinationLevel;
+  individual_level: IndividualLevel;
+  overall_level: OverallLevel;
+  factors: string;
+  child: boolean;
+  safeguards: ReviewedSafeguards;
+  support_request_id: string | null;
+  required_services: string;
+  partners_asked: number;
+  declined_by_partners: string | null;
+  confirmations:
+    | (Stored<Confirmation> & {
+        status: 'standing' | 'lapsed' | 'withdrawn';
+        byLiaison: boolean | null;
+        takenOver: Stored<TakenOver>[] | null;
+      })[]
+    | null;
+  orders: string | null;
+  acts: Acts | null;
+}
+
+/** To the microsecond first: a float may fall short of its millisecond, and the others are asked about that of the revision. */
+const instant = (ms: number): Date => new Date(Math.round(ms * 1000) / 1000);
+const listOf = <T extends string>(joined: string | null): T[] => (joined === null || joined === '' ? [] : (joined.split(',') as T[]));
+
+function currentOf(row: Row): CaseStanding['current'] {
+  if (row.revision_recorded_at === null) return null;
+  const { window_earliest: earliest, window_latest: latest } = row;
+  return {
+    recordedAt: instant(row.revision_recorded_at),
+    window: earliest === null || latest === null ? null : { earliest, latest },
+    destinationCountry: row.destination_country,
+    destinationRegion: row.destination_region,
+    ownWish: row.own_wish,
+    childWithoutParent: row.child_without_parent,
+    evidenceEnds: row.evidence_ends,
+  };
+}
+
+function reviewOf(row: Row): CaseStanding['review'] {
+  if (row.review_id === null) return null;
+  return {
+    reviewId: row.review_id,
+    version: row.review_version,
+    asOf: instant(row.review_as_of),
+    validUntil: instant(row.review_valid_until),
+    outcomeDigest: row.outcome_digest,
+    destinationLevel: row.destination_level,
+    individualLevel: row.individual_level,
+    overallLevel: row.overall_level,
+    factors: listOf(row.factors),
+    child: row.child,
+    safeguards: row.safeguards,
+  };
+}
+
+function approvalOf({ approval }: Acts): Approval | null {
+  if (approval === null) return null;
+  const { suspension } = approval;
+  return {
+    ...approval,
+    grantedAt: instant(approval.grantedAt),
+    suspension: suspension === null ? null : { ...suspension, at: instant(suspension.at) },
+  };
+}
+
+function askedOf({ asked: { requests, invited } }: Acts): Asked[] {
+  return [
+    ...requests.map(({ issuer, until }) => ({ issuer, until: instant(until) })),
+    ...invited.flatMap((role) => (OWN_ACCOUNT[role] ?? []).map((issuer) => ({ issuer, until: null }))),
+  ];
+}
+
+function departureOf({ departure }: Acts): LiveDeparture | null {
+  if (departure === null) return null;
+  const { scheduledArrivalAt } = departure;
+  return {
+    ...departure,
+    departedAt: instant(departure.departedAt),
+    scheduledArrivalAt: scheduledArrivalAt === null ? null : instant(scheduledArrivalAt),
+    recordedAt: instant(departure.recordedAt),
+  };
+}
+
+function confirmationOf(stored: Stored<Confirmation>): Confirmation {
+  const { confirmationId, organisation, partnerId, services, coversFrom, coversTo, country, region, lead } = stored;
+  const validUntil = instant(stored.validUntil);
+  return { confirmationId, organisation, partnerId, services, coversFrom, coversTo, country, region, validUntil, lead };
+}
+
+/** A tombstone does not say whose it was. */
+const organisationsOf = (confirmations: readonly { readonly organisation: string | null }[]): string[] => [
+  ...new Set(confirmations.flatMap(({ organisation }) => organisation ?? [])),
+];
+
+function supportOf(
+  row: Row,
+): Pick<
+  CaseStanding,
+  | 'supportRequest'
+  | 'confirmations'
+  | 'lostServices'
+  | 'takenOver'
+  | 'partnerOrganisations'
+  | 'formerPartners'
+  | 'partnersByLiaison'
+  | 'declinedByPartners'
+> {
+  const confirmations = row.confirmations ?? [];
+  return {
+    supportRequest:
+      row.support_request_id === null
+        ? null
+        : { supportRequestId: row.support_request_id, services: listOf(row.required_services), partnersAsked: row.partners_asked },
+    confirmations: confirmations.filter(({ status }) => status === 'standing').map((stored) => confirmationOf(stored)),
+    lostServices: [...new Set(confirmations.filter(({ status }) => status !== 'standing').flatMap(({ services }) => services))],
+    takenOver: confirmations.flatMap(({ takenOver }) => takenOver ?? []).map((each) => ({ ...each, since: instant(each.since) })),
+    partnerOrganisations: organisationsOf(confirmations.filter(({ status }) => status === 'standing')),
+    formerPartners: organisationsOf(confirmations.filter(({ status }) => status !== 'standing')),
+    partnersByLiaison: organisationsOf(confirmations.filter(({ byLiaison }) => byLiaison === true)),
+    declinedByPartners: listOf(row.declined_by_partners),
+  };
+}
+
+function actsOf(
+  acts: Acts,
+): Pick<
+  CaseStanding,
+  | 'declinedByPerson'
+  | 'decisions'
+  | 'lastRefusedAt'
+  | 'approval'
+  | 'lifts'
+  | 'objections'
+  | 'departure'
+  | 'arrivals'
+  | 'withdrawnAt'
+  | 'closedAt'
+> {
+  return {
+    declinedByPerson: acts.declinedByPerson ?? [],
+    decisions: (acts.decisions ?? []).map((stored) => ({ ...stored, decidedAt: instant(stored.decidedAt) })),
+    lastRefusedAt: acts.lastRefusedAt === null ? null : instant(acts.lastRefusedAt),
+    approval: approvalOf(acts),
+    lifts: acts.lifts ?? [],
+    objections: (acts.objections ?? []).map((stored) => ({ ...stored, lodgedAt: instant(stored.lodgedAt) })),
+    departure: departureOf(acts),
+    arrivals: (acts.arrivals ?? []).map((stored) => ({ ...stored, at: instant(stored.at) })),
+    withdrawnAt: acts.withdrawnAt === null ? null : instant(acts.withdrawnAt),
+    closedAt: acts.closedAt === null ? null : instant(acts.closedAt),
+  };
+}
+
+function standingOf(row: Row): CaseStanding {
+  const acts = row.acts ?? NO_ACTS;
+  const orders = listOf(row.orders).map((order) => order.split(' ') as [scope: Halt, by: Role]);
+  return {
+    returnId: row.return_id,
+    caseRef: row.case_ref,
+    organisation: row.organisation,
+    partyId: row.party_id,
+    revision: row.revision,
+    eventVersion: row.event_version,
+    submittedAt: row.submitted_at === null ? null : instant(row.submitted_at),
+    stored: {
+      state: row.state,
+      since: instant(row.state_since),
+      reasons: listOf(row.state_reasons),
+      announcedState: row.announced_state,
+      attention: listOf(row.attention),
+      nextChangeAt: row.next_change_at === null ? null : instant(row.next_change_at),
+    },
+    current: currentOf(row),
+    additiveSince: row.additive_since,
+    review: reviewOf(row),
+    ...supportOf(row),
+    ...actsOf(acts),
+    admissionDisproved: acts.admissionDisproved,
+    lookFailed: acts.lookFailed,
+    bookedArrivalAt: acts.bookedArrivalAt === null ? null : instant(acts.bookedArrivalAt),
+    asked: askedOf(acts),
+    halts: [...(acts.stops ?? []), ...orders.map(([scope]) => scope)],
+    orderedBy: orders.map(([, by]) => by),
+  };
+}
+
+/**
+ * Locks the returns in one order and reads everything their state follows from, in one round trip. Returns what the caller's
+ * organisation may see, in order of id; what is not there is not yours or does not exist.
+ */
+export async function loadCaseStandings(tx: Tx, returnIds: readonly string[]): Promise<CaseStanding[]> {
+  if (returnIds.length === 0) return [];
+  const rows: unknown = await tx.query('SELECT * FROM case_standing($1::uuid[])', [[...new Set(returnIds)]]);
+  return (rows as Row[]).map(standingOf);
+}

@@ -1,0 +1,73 @@
+import type { ReturnState } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { listOfType, listParameter, millisecondsOf } from '../projections/list-parameter.js';
+import type { Parting } from './family-separation.js';
+import type { StateChange } from './state-change.js';
+
+const SUSPEND = `
+  INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at)
+  SELECT s.return_id, s.approval_id, coalesce(string_to_array(s.causes, ','), '{}'), $4 FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'uuid')}, ${listOfType(3, 'text')}) AS s (return_id, approval_id, causes)
+  ON CONFLICT DO NOTHING`;
+
+const STORE = `
+  UPDATE planned_return p
+     SET state = d.state, state_reasons = coalesce(string_to_array(d.reasons, ','), '{}'), state_as_of = $8, state_since = to_timestamp(d.since / 1000), next_change_at = to_timestamp(d.next_change_at / 1000), due_at = to_timestamp(d.due_at / 1000), turn_of = d.turn_of, turn_about = d.turn_about,
+         announced_state = nullif(d.state, 'draft'), attention = coalesce(string_to_array(d.attention, ','), '{}'), event_version = d.event_version
+    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}, ${listOfType(5, 'float8')}, ${listOfType(6, 'text')}, ${listOfType(7, 'int')}, ${listOfType(9, 'float8')}, ${listOfType(10, 'text')}, ${listOfType(11, 'text')})
+      AS d (return_id, state, reasons, since, next_change_at, attention, event_version, due_at, turn_of, turn_about)
+   WHERE p.return_id = d.return_id`;
+
+/** The same safeguards may stand open for other reasons, which others have to answer; and a case may weigh more, so that others sign and it is listed earlier. */
+const TURN = `
+  UPDATE planned_return p SET turn_of = d.turn_of, turn_about = d.turn_about, due_at = to_timestamp(d.due_at / 1000)
+    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}) AS d (return_id, turn_of, turn_about, due_at)
+   WHERE p.return_id = d.return_id AND (p.turn_of, p.turn_about, p.due_at) IS DISTINCT FROM (d.turn_of, d.turn_about, to_timestamp(d.due_at / 1000))`;
+
+/** In these, turn and rank may change while the state and its reasons stay. A suspension keeps its causes also when they are answered. */
+const TURNS_WITHIN: readonly ReturnState[] = ['blocked', 'awaiting-support', 'ready-for-decision', 'suspended'];
+
+/** Writes derived states set-wise; the returns are locked already, and the database refuses a state that the rows do not justify. */
+export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[], at: Date): Promise<void> {
+  const suspended = changes.flatMap(({ returnId, suspends }) => (suspends === null ? [] : [{ returnId, ...suspends }]));
+  if (suspended.length > 0) {
+    await tx.query(SUSPEND, [
+      listParameter(suspended.map(({ returnId }) => returnId)),
+      listParameter(suspended.map(({ approvalId }) => approvalId)),
+      listParameter(suspended.map(({ causes }) => [...new Set(causes)].join(','))),
+      at,
+    ]);
+  }
+  const still = changes.filter(({ unchanged, state }) => unchanged && TURNS_WITHIN.includes(state));
+  if (still.length > 0)
+    await tx.query(TURN, [
+      listParameter(still.map(({ returnId }) => returnId)),
+      listParameter(still.map(({ turnOf }) => turnOf)),
+      listParameter(still.map(({ turnAbout }) => turnAbout)),
+      listParameter(still.map(({ dueAt }) => millisecondsOf(dueAt))),
+    ]);
+  const changed = changes.filter(({ unchanged }) => !unchanged);
+  if (changed.length === 0) return;
+  await tx.query(STORE, [
+    listParameter(changed.map(({ returnId }) => returnId)),
+    listParameter(changed.map(({ state }) => state)),
+    listParameter(changed.map(({ reasons }) => reasons.join(','))),
+    listParameter(changed.map(({ since }) => millisecondsOf(since))),
+    listParameter(changed.map(({ nextChangeAt }) => millisecondsOf(nextChangeAt))),
+    listParameter(changed.map(({ attention }) => attention.join(','))),
+    listParameter(changed.map(({ eventVersion }) => eventVersion)),
+    at,
+    listParameter(changed.map(({ dueAt }) => millisecondsOf(dueAt))),
+    listParameter(changed.map(({ turnOf }) => turnOf)),
+    listParameter(changed.map(({ turnAbout }) => turnAbout)),
+  ]);
+}
+
+export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<Parting[]> {
+  if (returnIds.length === 0) return [];
+  return tx.query('SELECT return_id AS "returnId", reason, child, unrecorded_since AS "unrecordedSince" FROM partings_of($1)', [returnIds]);
+}
+
+/** Parents and children of these who have left become due: whoever acts here may not see their cases. */
+export async function wakeGoneAhead(tx: Tx, returnIds: readonly string[]): Promise<void> {
+  if (returnIds.length > 0) await tx.query('SELECT wake_gone_ahead($1)', [returnIds]);
+}

@@ -1,0 +1,189 @@
+import { RETURN_STATES, SAFEGUARD_CODES, SAFEGUARDS } from '@safeguard/contracts';
+import type { OverallLevel, ReturnState } from '@safeguard/contracts';
+import {
+  after,
+  APPROVAL,
+  approvedCase,
+  DAY,
+  DEPARTURE,
+  FIRST,
+  HOUR,
+  NOW,
+  OBJECTION,
+  readyCase,
+  reviewed,
+  safeguards,
+} from '../../../test/standing.js';
+import type { OpenSafeguard } from '../clearance/open-safeguards.js';
+import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { newCaseStanding } from './case-snapshot.js';
+import type { Asked, CaseStanding } from './case-snapshot.js';
+import { nextChangeAt } from './next-change.js';
+import { deriveState } from './return-state.js';
+import type { DerivedState } from './return-state.js';
+import { byWeight, nextStep, whoseTurn } from './whose-turn.js';
+import type { TurnAbout } from './whose-turn.js';
+
+const standing: CaseStanding = newCaseStanding({
+  returnId: '00000000-0000-7000-8000-000000000001',
+  caseRef: '00000000-0000-7000-8000-000000000002',
+  organisation: 'authority-north',
+  submittedAt: NOW,
+  current: {
+    recordedAt: NOW,
+    window: null,
+    destinationCountry: 'AL',
+    destinationRegion: null,
+    ownWish: true,
+    childWithoutParent: false,
+    evidenceEnds: {},
+  },
+});
+const derived = (state: ReturnState, overrides: Partial<DerivedState> = {}): DerivedState => ({
+  ...deriveState(standing, NOW),
+  state,
+  ...overrides,
+});
+const open = (code: string, overrides: Partial<OpenSafeguard> = {}): OpenSafeguard => ({
+  code,
+  effect: SAFEGUARDS[code as 'SG-01'].effect,
+  standing: 'unanswered',
+  awaits: [],
+  awaitsServicesOnly: false,
+  ...overrides,
+});
+
+test.each([...SAFEGUARD_CODES])('%s has a question, a source, somebody whose turn it is, and a next step', (code) => {
+  const { question, sources, whose, nextStep: step } = PROCESS_RULES.guidance[code];
+  expect([question, sources, whose, step].every((text) => text.length > 2)).toBe(true);
+});
+
+test.each([...RETURN_STATES])('%s: one sentence, and somebody whose turn it is', (state) => {
+  const { whose, sentence } = whoseTurn(standing, derived(state), NOW);
+  expect([whose.length > 0, sentence.endsWith('.')]).toEqual([true, true]);
+});
+
+test('a bar that stands whatever is found says refuse; a missing paper says obtain', () => {
+  expect(nextStep(open('SG-01', { standing: 'adverse' })).step).toContain('N-09');
+  expect(nextStep(open('SG-22'))).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
+});
+
+test('a safeguard that awaits services names them', () => {
+  expect(nextStep(open('SG-04', { awaits: ['SV-18'] }))).toEqual({
+    whose: 'partner-coordinator',
+    step: expect.stringContaining('SV-18 Protection'),
+  });
+});
+
+test('what bars comes before what blocks, a danger before a missing paper', () => {
+  const list = [open('SG-22'), open('SG-29'), open('SG-01', { standing: 'adverse' }), open('SG-10'), open('SG-33')];
+  expect(list.sort(byWeight).map(({ code }) => code)).toEqual(['SG-01', 'SG-29', 'SG-22', 'SG-10', 'SG-33']);
+});
+
+test('blocked: the weightiest safeguard speaks, and the others are counted', () => {
+  const turn = whoseTurn(standing, derived('blocked', { openSafeguards: [open('SG-22'), open('SG-29'), open('SG-33')] }), NOW);
+  expect(turn).toEqual({
+    about: 'safeguard',
+    whose: 'officer',
+    sentence: expect.stringMatching(/^SG-29 .* 1 more stands open\.$/),
+    codes: ['SG-29', 'SG-22'],
+  });
+});
+
+test('who is outside the authority has the next step once they were asked or let in, for as long as their link works, and nothing is left to the officer', () => {
+  const state = derived('blocked', { openSafeguards: [open('SG-22'), open('SG-29')] });
+  const turnWith = (...asked: Asked[]) => whoseTurn({ ...standing, asked }, state, NOW);
+  const soon = new Date(NOW.getTime() + 1);
+  const physician = { issuer: 'physician', until: soon } as const;
+  // The lawyer was not asked yet.
+  expect(turnWith(physician)).toMatchObject({ whose: 'officer', codes: ['SG-22', 'SG-29'] });
+  expect(turnWith(physician, { issuer: 'lawyer', until: null })).toMatchObject({ whose: 'physician', codes: ['SG-29', 'SG-22'] });
+  expect(turnWith({ ...physician, until: NOW }, { issuer: 'lawyer', until: null })).toMatchObject({
+    whose: 'officer',
+    codes: ['SG-29', 'SG-22'],
+  });
+  expect(nextChangeAt({ ...standing, asked: [physician] }, 'blocked', NOW)).toEqual(soon);
+});
+
+test('a halt and an objection come before every paper', () => {
+  const state = derived('blocked', { openSafeguards: [open('SG-22')] });
+  expect(whoseTurn({ ...standing, halts: ['stop'] }, state, NOW)).toMatchObject({ whose: 'senior-officer', codes: ['G-08'] });
+});
+
+const weighing = (overallLevel: OverallLevel): Partial<CaseStanding> => ({ review: reviewed({ overallLevel }) });
+const signed = (decidedAt: Date): Pick<CaseStanding, 'decisions'> => ({ decisions: [{ ...FIRST, decidedAt }] });
+const suspended = (differences: Partial<CaseStanding> = {}): CaseStanding =>
+  approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } }, ...differences });
+const byTwo = [FIRST, { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const];
+const anew = { ...FIRST, attempt: 2, decidedAt: after(-HOUR) };
+
+const missedWhenAwaited = (scheduledArrivalAt: Date): CaseStanding =>
+  approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt }, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] });
+
+test.each<[string, CaseStanding, TurnAbout, string]>([
+  ['ready', readyCase(), 'decision', 'officer'],
+  [
+    'harmed before her removal was recorded',
+    approvedCase({
+      departure: { ...DEPARTURE, outside: true, departedAt: NOW },
+      arrivals: [{ kind: 'concern', at: after(-HOUR), handoverAccepted: false, isDanger: true }],
+    }),
+    'danger-reported',
+    'partner-coordinator',
+  ],
+  ['not met', missedWhenAwaited(NOW), 'not-arrived', 'partner-coordinator'],
+  ['not met, and diverted since', missedWhenAwaited(after(HOUR)), 'on-the-way', 'partner-coordinator'],
+  ['ready, high', readyCase(weighing('high')), 'decision', 'officer'],
+  ['ready, critical', readyCase(weighing('critical')), 'decision', 'senior-officer'],
+  ['one has signed', readyCase({ ...weighing('high'), ...signed(after(-HOUR)) }), 'second-signature', 'senior-officer'],
+  [
+    'one had signed, and the second never came',
+    readyCase({ ...weighing('high'), ...signed(after(-7 * DAY)) }),
+    'decision-again',
+    'officer',
+  ],
+  ['the same, critical', readyCase({ ...weighing('critical'), ...signed(after(-7 * DAY)) }), 'decision-again', 'senior-officer'],
+  [
+    'one had signed for another outcome',
+    readyCase({ review: reviewed({ overallLevel: 'high', outcomeDigest: 'e'.repeat(64) }), ...signed(after(-HOUR)) }),
+    'decision-again',
+    'officer',
+  ],
+  ['suspended, and all is answered', suspended(), 'reconfirmation', 'officer'],
+  ['the same, high', suspended({ ...weighing('high'), decisions: byTwo }), 'reconfirmation', 'senior-officer'],
+  ['the same, a child', suspended({ review: reviewed({ child: true }), decisions: byTwo }), 'reconfirmation', 'senior-officer'],
+  ['suspended, and heavier than what was signed', suspended(weighing('high')), 'decision-again', 'officer'],
+  ['suspended, and revised', suspended({ revision: 2, additiveSince: 2 }), 'decision-again', 'officer'],
+  [
+    'suspended, decided anew by one of two',
+    suspended({ ...weighing('high'), decisions: [...byTwo, anew] }),
+    'second-signature',
+    'senior-officer',
+  ],
+  ['suspended, reviewed anew', suspended({ review: null }), 'review', 'system'],
+  ['suspended, stopped', suspended({ halts: ['stop'] }), 'halted', 'senior-officer'],
+  ['suspended, objected to', suspended({ objections: [OBJECTION] }), 'objection', 'senior-officer'],
+  ['suspended, without support', suspended({ confirmations: [] }), 'support', 'partner-coordinator'],
+  [
+    'suspended, a paper is missing',
+    suspended({ review: reviewed({ safeguards: safeguards({ open: ['SG-29'] }) }) }),
+    'safeguard',
+    'officer',
+  ],
+])('%s', (_, standing, about, whose) => {
+  expect(whoseTurn(standing, deriveState(standing, NOW), NOW)).toMatchObject({ about, whose });
+});
+
+test('a first signature waits for the second until T-06 is over, and not a moment longer', () => {
+  const standing = readyCase({ ...weighing('high'), ...signed(NOW) });
+  const lapsesAt = new Date('2026-03-05T09:00:00Z');
+  expect(nextChangeAt(standing, 'ready-for-decision', NOW)).toEqual(lapsesAt);
+  const at = (now: Date) => {
+    const derived = deriveState(standing, now);
+    return [derived.reasons, whoseTurn(standing, derived, now).about];
+  };
+  expect([at(after(-1, lapsesAt)), at(lapsesAt)]).toEqual([
+    [['T-06'], 'second-signature'],
+    [[], 'decision-again'],
+  ]);
+});

@@ -1,0 +1,257 @@
+import { createHash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { Transactions } from '@safeguard/persistence';
+import { Clock, newId, Problem } from '@safeguard/platform';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type { Job } from '../jobs/job.js';
+import { JobStore } from '../jobs/job-store.service.js';
+import type { ReturnInput } from '../../registration/create/read-return.js';
+import { RegistrationService } from '../../registration/create/registration.service.js';
+import { importRows } from './import-file.loader.js';
+import type { ImportRow } from './import-file.loader.js';
+import { countKeys, keyText, knownKeys, recordRefusals, stageRows } from './import.queries.js';
+import type { RefusedCell, RowKey, StagedRow } from './import.queries.js';
+import { MAY_BE_ANOTHER, mayBeAnybody, unnumberedOf, withPassedOver } from './skipped-rows.js';
+import { RefusedFile } from './refused-file.js';
+
+export interface Upload {
+  readonly file: AsyncIterable<Uint8Array>;
+  readonly contentType: string;
+  /** Names the system the file comes from: file numbers are unique in it. */
+  readonly source: string;
+  readonly idempotencyKey: string;
+}
+
+const BATCH = 250;
+/** Long rows are written sooner: a full batch of the longest would not fit into memory. */
+const BATCH_CHARACTERS = 4_000_000;
+export const MAX_ROWS = 250_000;
+const MAX_WARNINGS = 20;
+const CHANGED = {
+  column: 'fileNumber',
+  rule: 'changed-since-import',
+  detail: 'was imported with other contents: make the change in that case',
+};
+
+const NOT_IMPORTED = {
+  column: 'fileNumber',
+  rule: 'registered-by-hand',
+  detail: 'is the number of a case that no import made: compare the row with that case',
+};
+
+const TAKEN = { column: 'externalReferences', rule: 'reference-taken', detail: 'holds a file number of another case of your organisation' };
+
+/** Why a row with a known number is refused; `rowDigest` null: there is no row to compare it with. */
+export const differingFrom = (rowDigest: string | null | undefined): typeof CHANGED => (rowDigest === null ? NOT_IMPORTED : CHANGED);
+
+interface ReadRow extends StagedRow {
+  readonly rowDigest: string;
+  readonly input: ReturnInput;
+  /** Its numbers besides the one under which it is known. */
+  readonly further: readonly RowKey[];
+}
+
+/** Rows read and not written yet, with the numbers already given in this file. */
+interface Reading {
+  readonly batch: ImportRow[];
+  readonly seen: Map<string, number>;
+  readonly warnings: string[];
+  /** Rows that equal one on file and do not say who they are about. */
+  readonly doubtful: number[];
+  /** How many rows without a number are on file. */
+  repeated: number;
+  rows: number;
+}
+
+/** Reads a file into a job: what would be registered, what is refused with row, column and rule. Nothing is registered yet. */
+@Injectable()
+export class ImportPreviewService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly jobs: JobStore,
+    private readonly registrations: RegistrationService,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  /** `file-refused` 422 for what is not the file it claims to be; `too-large` 413; the same key and file: the same job. */
+  async preview(caller: Caller, upload: Upload): Promise<Job> {
+    const earlier = await this.jobs.byKey(caller, upload.idempotencyKey);
+    if (earlier !== undefined) return this.sameFile(earlier, upload);
+    const jobId = newId();
+    const { source, contentType, idempotencyKey } = upload;
+    await this.jobs.open(caller, { jobId, kind: 'return-import', options: { source, contentType, idempotencyKey } });
+    const digest = createHash('sha256');
+    try {
+      const reading: Reading = { batch: [], seen: new Map(), warnings: [], doubtful: [], repeated: 0, rows: 0 };
+      await this.read(caller, jobId, upload, reading, hashed(upload.file, digest));
+      const warnings = withPassedOver(reading.warnings, await this.passable(caller, jobId, source, reading));
+      const options = { source, contentType, idempotencyKey, warnings };
+      return await this.jobs.endReading(caller, jobId, { fileDigest: this.keyed(digest.digest('hex')), options });
+    } catch (error) {
+      await this.jobs.discard(caller, jobId);
+      await this.vault.forget([jobId]);
+      if (error instanceof RefusedFile) throw fileRefused(error);
+      throw error;
+    }
+  }
+
+  private async sameFile(earlier: Job, upload: Upload): Promise<Job> {
+    const digest = createHash('sha256');
+    const rest = hashed(upload.file, digest);
+    while ((await rest.next()).done !== true);
+    if (earlier.status === 'reading') throw new Problem('service-unavailable', 503, 'This file is still being read. Try again later.');
+    const plain = digest.digest('hex'); // as earlier versions kept it
+    const isSame = earlier.fileDigest === this.keyed(plain) || earlier.fileDigest === plain;
+    if (isSame && earlier.options.source === upload.source) return earlier;
+    throw new Problem('idempotency-key-reused', 409, 'This Idempotency-Key was used for another file.');
+  }
+
+  /** The plain digest of a short file confirms a guessed name. */
+  private keyed(digest: string): string {
+    return this.vault.keyedDigests('import-files')(digest);
+  }
+
+  private async read(caller: Caller, jobId: string, upload: Upload, reading: Reading, bytes: AsyncIterable<Uint8Array>): Promise<void> {
+    const context = { today: dayOf(this.clock.now()), roles: caller.roles };
+    const write = this.writer(caller, jobId, await this.vault.createJobKey(jobId), upload.source, reading);
+    let characters = 0;
+    for await (const entry of importRows(bytes, upload.contentType, context)) {
+      if ('warning' in entry) {
+        if (reading.warnings.length < MAX_WARNINGS) reading.warnings.push(entry.warning);
+        continue;
+      }
+      reading.rows += 1;
+      if (reading.rows > MAX_ROWS) throw new RefusedFile('rows', `a file may have ${String(MAX_ROWS)} rows`, entry.row);
+      reading.batch.push(entry);
+      characters += entry.canonical.length;
+      if (reading.batch.length < BATCH && characters < BATCH_CHARACTERS) continue;
+      await write();
+      characters = 0;
+    }
+    await write();
+    if (reading.rows === 0) throw new RefusedFile('empty', 'the file holds no row to read');
+  }
+
+  /** Writes what was read since the last call: one transaction, so that a broken upload leaves whole batches only, and those go too. */
+  private writer(caller: Caller, jobId: string, jobKey: Buffer, source: string, reading: Reading): () => Promise<void> {
+    const digestOf = this.vault.keyedDigests(caller.organisation);
+    return async () => {
+      const rows = reading.batch.splice(0);
+      if (rows.length === 0) return;
+      const read: ReadRow[] = [];
+      const refused: RefusedCell[] = [];
+      const refusedRows = new Set<number>();
+      const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
+        refusedRows.add(row);
+        cells.forEach(({ column, rule, detail }, ordinal) => {
+          refused.push({ row, ordinal, column: column.slice(0, 80), rule, detail: detail.slice(0, 300) });
+        });
+      };
+      for (const { row, canonical, result } of rows) {
+        if ('refused' in result) {
+          refuse(row, result.refused);
+          continue;
+        }
+        const { input, hints } = result.accepted;
+        const rowDigest = digestOf(canonical).slice(0, 40);
+        const key = keyOf(input.externalReferences, source, rowDigest, reading.seen);
+        if (key === undefined) {
+          refuse(row, [{ column: 'fileNumber', rule: 'duplicate-number', detail: 'this file has the same number twice' }]);
+          continue;
+        }
+        const further = input.externalReferences.slice(1);
+        const externalReferences = [{ ...key, rowDigest }, ...further];
+        const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
+        read.push({ row, ...key, sealed, rowDigest, further, input });
+      }
+      const onFile = await this.transactions.run(caller, async (tx) => {
+        await this.jobs.readOnIn(tx, jobId);
+        const known = await knownKeys(tx, caller.organisation, [...read, ...read.flatMap(({ further }) => further)]);
+        // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
+        const changed = read.filter((row) => known.has(keyText(row)) && known.get(keyText(row)) !== row.rowDigest);
+        for (const row of changed) refuse(row.row, [differingFrom(known.get(keyText(row)))]);
+        const fresh = read.filter((row) => !known.has(keyText(row)));
+        const foreseen = await this.registrations.foresee(
+          tx,
+          caller,
+          fresh.map(({ input }) => input),
+        );
+        for (const [index, { row, further }] of fresh.entries()) {
+          const cells = [
+            ...(further.some((key) => known.has(keyText(key))) ? [TAKEN] : []),
+            ...(foreseen[index] ?? []).map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail })),
+          ];
+          if (cells.length > 0) refuse(row, cells);
+        }
+        const accepted = read.filter(({ row }) => !refusedRows.has(row));
+        // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
+        const staged = accepted.filter((row) => !known.has(keyText(row)));
+        await stageRows(tx, jobId, staged);
+        await recordRefusals(tx, jobId, refused);
+        await this.jobs.changeIn(tx, jobId, {
+          read: rows.length,
+          accepted: accepted.length,
+          refused: refusedRows.size,
+          known: accepted.length - staged.length,
+        });
+        return accepted.filter((row) => known.has(keyText(row)));
+      });
+      reading.repeated += onFile.filter(({ system }) => system === unnumberedOf(source)).length;
+      reading.doubtful.push(...onFile.filter(({ input }) => mayBeAnybody(input)).map(({ row }) => row));
+    };
+  }
+
+  /**
+   * Doubtful rows pass as on file where the file holds all that its source sent without a number: it is the register once more. In any other
+   * file they may well be the next people, who would get no case and no review, and are refused one by one.
+   */
+  private async passable(caller: Caller, jobId: string, source: string, { doubtful, repeated }: Reading): Promise<readonly number[]> {
+    if (doubtful.length === 0) return [];
+    return this.transactions.run(caller, async (tx) => {
+      await this.jobs.readOnIn(tx, jobId);
+      if ((await countKeys(tx, caller.organisation, unnumberedOf(source))) <= repeated) return doubtful;
+      await recordRefusals(
+        tx,
+        jobId,
+        doubtful.map((row) => ({ ...MAY_BE_ANOTHER, row, ordinal: 0 })),
+      );
+      await this.jobs.changeIn(tx, jobId, { refused: doubtful.length, accepted: -doubtful.length, known: -doubtful.length });
+      return [];
+    });
+  }
+}
+
+/**
+ * The number under which a row is known again. Equal rows without a number are different people: the first, the second, the third
+ * of their kind. undefined: the file gives the same number twice.
+ */
+function keyOf(references: readonly RowKey[], source: string, digest: string, seen: Map<string, number>): RowKey | undefined {
+  const [first, ...further] = references;
+  if (first !== undefined) {
+    const key = { system: first.system === 'file' ? source : first.system, number: first.number };
+    const numbers = [key, ...further].map(keyText);
+    if (numbers.some((number, index) => seen.has(number) || numbers.indexOf(number) < index)) return undefined;
+    for (const number of numbers) seen.set(number, 1);
+    return key;
+  }
+  const nth = (seen.get(digest) ?? 0) + 1;
+  seen.set(digest, nth);
+  return { system: unnumberedOf(source), number: `${digest}#${String(nth)}` };
+}
+
+async function* hashed(file: AsyncIterable<Uint8Array>, digest: ReturnType<typeof createHash>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of file) {
+    digest.update(chunk);
+    yield chunk;
+  }
+}
+
+function fileRefused(refused: RefusedFile): Problem {
+  const { rule, detail, row } = refused;
+  return new Problem('file-refused', 422, 'The file cannot be read; nothing of it was kept.', {
+    errors: [{ pointer: row === undefined ? '#' : `#/${String(row)}`, rule, detail, ...(row === undefined ? {} : { row }) }],
+  });
+}

@@ -1,0 +1,674 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { DemoUserName } from '@safeguard/identity';
+import { declareTopology } from '@safeguard/messaging';
+import { encodeCursor } from '@safeguard/persistence';
+import { ctdcRecords, publishersFile, until } from '@safeguard/testing';
+import supertest from 'supertest';
+import writeXlsx from 'write-excel-file/node';
+import { Probe } from '../../../../../libs/messaging/test/harness.js';
+import { RunningIntake } from '../../../test/running-intake.js';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { ImportApplicationService } from './import-application.service.js';
+import { ImportWorker } from './import.worker.js';
+
+let intake: RunningIntake;
+let http: ReturnType<typeof supertest>;
+let probe: Probe;
+const tokens = new Map<string, string>();
+const TEMPLATE = publishersFile('htcds/HTCDS_Excel_Spreadsheet_v2.0.xlsx');
+const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+
+beforeAll(async () => {
+  intake = await RunningIntake.start();
+  http = supertest(intake.app.getHttpServer());
+  await intake.listen();
+  await declareTopology(intake.vhost.url);
+  probe = await Probe.open(intake.vhost.url);
+  for (const service of ['country-risk', 'reintegration-partner', 'notification']) await takeEventsOf(service);
+});
+afterAll(async () => {
+  await probe.close();
+  await intake.stop();
+});
+beforeEach(() => intake.forget());
+
+/** In the place of a service that keeps up. */
+async function takeEventsOf(service: string): Promise<void> {
+  await probe.channel.consume(`${service}.events`, () => undefined, { noAck: true, consumerTag: service });
+}
+async function as(user: DemoUserName = 'olga.officer'): Promise<Record<string, string>> {
+  const token = tokens.get(user) ?? (await intake.issuer.token(user));
+  tokens.set(user, token);
+  return { authorization: `Bearer ${token}`, 'idempotency-key': randomUUID() };
+}
+async function upload(
+  content: string | Buffer,
+  type = 'text/csv',
+  query: Record<string, string> = {},
+  headers?: Record<string, string>,
+): Promise<supertest.Response> {
+  return http
+    .post('/api/returns/imports')
+    .query(query)
+    .set({ ...(headers ?? (await as())), 'content-type': type })
+    .serialize((bytes) => bytes as unknown as string)
+    .send(content as string);
+}
+async function apply(jobId: string, query: Record<string, string> = {}, body?: object): Promise<supertest.Response> {
+  return http
+    .post(`/api/jobs/intake/${jobId}/application`)
+    .query(query)
+    .set(await as())
+    .send(body);
+}
+async function ended(jobId: string): Promise<{ status: string; rows: Record<string, number> }> {
+  return until(async () => {
+    const { body } = await http.get(`/api/jobs/intake/${jobId}`).set(await as());
+    return ['done', 'failed', 'cancelled'].includes(body.status) ? body : undefined;
+  });
+}
+const count = async (table: string): Promise<number> => (await intake.outside.query(`SELECT count(*)::int AS n FROM ${table}`)).rows[0].n;
+const refusals = async (jobId: string): Promise<[number, string, string][]> => {
+  const { body } = await http.get(`/api/jobs/intake/${jobId}/refusals`).set(await as());
+  return body.items.map(({ row, column, rule }: { row: number; column: string; rule: string }) => [row, column, rule]);
+};
+
+const HTCDS = [
+  'prs_FirstName,prs_SecondName,prs_Birthdate,prs_Gender,prs_Citizenship,con_Consent,prs_Deceased,vic_MethodsOfControl,destinationCountry,fileNumber',
+  'Ada,Importia,1999-04-05,Feminine,AL,TRUE,,DebtBondage,AL,H-1',
+  'Bo,Importia,31.12.1999,Feminine,Atlantis,TRUE,,,AL,H-2',
+  'Cy,Importia,,,,,TRUE,,,H-3',
+  ',,,,,,,,,',
+  'Di,Importia,2010,Masculine,MEX,FALSE,,PhysicalThreats,MX,H-4',
+  'Ed,Importia,,,,,,,,H-1',
+].join('\n');
+
+test('a file is previewed: rows read, accepted, refused with row, column and rule; nothing is registered', async () => {
+  const before = await count('planned_return');
+  const response = await upload(HTCDS, 'text/csv', { source: 'htcds-a' });
+  expect([response.status, response.body]).toEqual([
+    202,
+    expect.objectContaining({ status: 'previewed', rows: { read: 5, accepted: 2, refused: 3, known: 0, applied: 0 }, source: 'htcds-a' }),
+  ]);
+  expect(await refusals(response.body.jobId)).toEqual([
+    [3, 'prs_Birthdate', 'date'],
+    [3, 'prs_Citizenship', 'unknown-value'],
+    [4, 'prs_Deceased', 'deceased'],
+    [7, 'fileNumber', 'duplicate-number'],
+  ]);
+  expect(await count('planned_return')).toBe(before);
+  expect(await intake.said()).toEqual([]);
+});
+
+test('the first rows of a preview show how each column was understood: to the authority whose file it is, and on record', async () => {
+  const rows = ['A', 'B', 'C', 'D', 'E'].map((name) => `${name},Importia,,,,,,,,`);
+  const { body: job } = await upload([...HTCDS.split('\n'), ...rows].join('\n'), 'text/csv', { source: 'htcds-rows' });
+  const first = async (user?: DemoUserName) => http.get(`/api/jobs/intake/${job.jobId}/first-rows`).set(await as(user));
+  const { items } = (await first()).body;
+  expect(items.map(({ row }: { row: number }) => row)).toEqual([2, 6, 8, 9, 10]);
+  expect(items[0]).toEqual({
+    row: 2,
+    externalReferences: [{ system: 'htcds-rows', number: 'H-1' }],
+    travelWindow: null,
+    facts: { gender: 'feminine', nationalities: ['AL'], controlMethods: ['DebtBondage'], destinationCountry: 'AL' },
+    persons: [{ role: 'principal', identity: { names: [{ given: 'Ada', family: 'Importia' }], birthDate: '1999-04-05' } }],
+  });
+  expect(items[2].externalReferences).toEqual([]);
+  const { rows: looks } = await intake.outside.query('SELECT action, actor, detail FROM audit_entry WHERE subject = $1', [job.jobId]);
+  const detail = { purpose: 'safeguard-review', what: 'import' };
+  expect(looks).toEqual([
+    { action: 'return.read-identity', actor: expect.stringContaining('olga.officer'), detail: expect.objectContaining(detail) },
+  ]);
+  for (const user of ['oskar.officer', 'rita.representative'] as const) expect((await first(user)).status).toBe(404);
+  expect((await first('mona.monitor')).status).toBe(403);
+  await apply(job.jobId);
+  await ended(job.jobId);
+  expect((await first()).body).toEqual({ items: [] });
+});
+
+test('applied as a job through the same registration: identity sealed, hints kept, one bad row refuses that row', async () => {
+  const { body: job } = await upload(HTCDS, 'text/csv', { source: 'htcds-b' });
+  expect((await apply(job.jobId)).status).toBe(202);
+  expect(await ended(job.jobId)).toMatchObject({ status: 'done', rows: { read: 5, accepted: 2, refused: 3, applied: 2 } });
+  const submitted = await intake.said('return.submitted');
+  expect(submitted).toHaveLength(2);
+  expect(JSON.stringify(await intake.said())).not.toContain('Importia');
+  const found = await http
+    .get('/api/returns')
+    .query({ system: 'htcds-b', number: 'H-1' })
+    .set(await as());
+  const { caseRef } = found.body.items[0];
+  const shown = await http.get(`/api/returns/${caseRef}`).set(await as());
+  expect(shown.body).toMatchObject({
+    facts: { gender: 'feminine', nationalities: ['AL'], controlMethods: ['DebtBondage'] },
+    hints: expect.arrayContaining([
+      { fact: 'debtOutstanding', says: 'DebtBondage', column: 'vic_MethodsOfControl' },
+      { fact: 'shareWithPartner', says: 'interview-consent', column: 'con_Consent' },
+    ]),
+  });
+  expect(shown.body.facts).not.toHaveProperty('consentStatus');
+  expect(shown.body.facts).not.toHaveProperty('dependentChildren');
+  const identity = await http
+    .get(`/api/returns/${caseRef}/identity`)
+    .query({ purpose: 'safeguard-review' })
+    .set(await as());
+  expect(identity.body.persons[0].identity.names).toEqual([{ given: 'Ada', family: 'Importia' }]);
+  const [left] = (
+    await intake.outside.query('SELECT count(*)::int AS n FROM job_row WHERE job_id = $1 AND sealed IS NOT NULL', [job.jobId])
+  ).rows;
+  expect(left.n).toBe(0);
+});
+
+test('re-sending the same file creates nothing twice, with and without file numbers', async () => {
+  const anonymous = `ageBroad,isForcedLabour\n${'21--23,1\n'.repeat(5)}30--38,\n`;
+  for (const [round, expected] of [
+    [1, 6],
+    [2, 0],
+  ] as const) {
+    const { body: job } = await upload(anonymous, 'text/csv', { source: 'twice' });
+    expect([round, job.rows.known]).toEqual([round, 6 - expected]);
+    const before = await count('planned_return');
+    await apply(job.jobId);
+    expect((await ended(job.jobId)).rows).toMatchObject({ accepted: 6, applied: expected });
+    expect(await count('planned_return')).toBe(before + expected);
+  }
+  const longer = `ageBroad,isForcedLabour\n${'21--23,1\n'.repeat(6)}30--38,\n`;
+  const { body: job } = await upload(longer, 'text/csv', { source: 'twice' });
+  await apply(job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ known: 6, applied: 1 });
+  // Not the register once more, but the next people: passed as on file, those who equal an earlier one would have no case.
+  const { body: next } = await upload('ageBroad,isForcedLabour\n30--38,\n39--47,\n21--23,1\n', 'text/csv', { source: 'twice' });
+  expect(next).toMatchObject({ rows: { accepted: 1, known: 0, refused: 2 }, warnings: [] });
+  expect(await refusals(next.jobId)).toEqual([2, 4].map((row) => [row, 'fileNumber', 'may-be-another']));
+});
+
+test('who may be somebody else than the row on file is not passed over in silence, in the preview or after it', async () => {
+  const previewed = async (id: string, born = '') => {
+    const file = `ID,prs_FirstName,prs_SecondName,prs_Birthdate\n1,Eve,Unnumbered,1990-01-02\n${id},Joy,,${born}\n`;
+    return (await upload(file, 'text/csv', { source: 'unnumbered' })).body;
+  };
+  const unread = 'not understood and not read: ID';
+  const told = { rows: { known: 2, applied: 0 }, warnings: [unread, expect.stringMatching(/another source. The first is row 3$/)] };
+  const [first, beside] = [await previewed('2'), await previewed('3')];
+  await apply(first.jobId);
+  expect(await ended(first.jobId)).toMatchObject({ rows: { applied: 2 }, warnings: [unread] });
+  expect(await previewed('4')).toMatchObject(told);
+  expect(await previewed('4', '2001')).toMatchObject({ rows: { known: 1 }, warnings: [unread] });
+  await apply(beside.jobId);
+  expect((await ended(beside.jobId)).rows).toMatchObject({ accepted: 1, known: 1, refused: 1, applied: 0 });
+  expect(await refusals(beside.jobId)).toEqual([[3, 'fileNumber', 'may-be-another']]);
+});
+
+test('a known number that says something else now is refused by its row, not passed as on file', async () => {
+  const register = (status: string) => `fileNumber,asylumStatus\n17,${status}\n18,none\n`;
+  const { body: first } = await upload(register('none'), 'text/csv', { source: 'weekly' });
+  await apply(first.jobId);
+  await ended(first.jobId);
+  const { body: next } = await upload(register('pending'), 'text/csv', { source: 'weekly' });
+  expect(next.rows).toMatchObject({ accepted: 1, known: 1, refused: 1 });
+  const { rows } = await intake.outside.query('SELECT row_number AS row, rule FROM job_refusal WHERE job_id = $1', [next.jobId]);
+  expect(rows).toEqual([{ row: 2, rule: 'changed-since-import' }]);
+});
+
+test('so it is where both files were previewed before either was applied; and who is on file is not kept in a preview', async () => {
+  const previewed = async (status: string) =>
+    (await upload(`fileNumber,asylumStatus\n27,${status}\n`, 'text/csv', { source: 'daily' })).body;
+  const [first, second] = [await previewed('none'), await previewed('pending')];
+  await apply(first.jobId);
+  await ended(first.jobId);
+  await apply(second.jobId);
+  expect((await ended(second.jobId)).rows).toMatchObject({ applied: 0, refused: 1 });
+  const again = await previewed('none');
+  expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [again.jobId])).rowCount).toBe(0);
+});
+
+test('nor is a row passed as on file whose number somebody registered by hand, before the preview or after it', async () => {
+  const byHand = async (number: string) =>
+    http
+      .post('/api/returns')
+      .set(await as())
+      .send({ facts: { asylumStatus: 'none' }, externalReferences: [{ system: 'monthly', number }] })
+      .expect(201);
+  await byHand('37');
+  const { body: job } = await upload('fileNumber,asylumStatus\n37,pending\n38,pending\n', 'text/csv', { source: 'monthly' });
+  expect(job.rows).toMatchObject({ accepted: 1, known: 0, refused: 1 });
+  await byHand('38');
+  await apply(job.jobId);
+  await ended(job.jobId);
+  expect(await refusals(job.jobId)).toEqual([2, 3].map((row) => [row, 'fileNumber', 'registered-by-hand']));
+});
+
+test('a file holds no senior note', async () => {
+  const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: '2026-01-01' };
+  const line = JSON.stringify({ evidence: [{ ...note, safeguards: ['SG-10'] }] });
+  const { body: job } = await upload(line, 'application/x-ndjson', { source: 'hers' }, await as('sara.senior'));
+  expect(await refusals(job.jobId)).toEqual([[1, 'evidence', 'evidence-kind']]);
+});
+
+test('a person’s row that is taken for the header leaves no name in the open', async () => {
+  const { body: job } = await upload('Ada Example,05/04/99,Stateless,Detained\nBo Example,01/01/01,Albania,Free\n');
+  expect(job.warnings).toEqual(['not understood and not read: #1, #2']);
+});
+
+test('a row that has slipped under a column that is not read is refused; one that is only numbered is none', async () => {
+  const rows = ['1,H-1,Bo,yes', '"2,H-2,Ada,yes"', '3;H-3;Cy;yes', '4;H-4;Di;yes,,,', '5,,,', '6.'];
+  const { body: job } = await upload(['No.,fileNumber,prs_FirstName,threatsReceived', ...rows].join('\n'));
+  expect(job.rows).toMatchObject({ read: 4, accepted: 1, refused: 3 });
+  expect(await refusals(job.jobId)).toEqual([
+    [3, '', 'column-count'],
+    [4, '', 'column-count'],
+    [5, '', 'nothing-read'],
+  ]);
+});
+
+test('all or nothing: one refused row refuses the file', async () => {
+  const before = await count('planned_return');
+  const { body: job } = await upload(HTCDS, 'text/csv', { source: 'whole' });
+  const response = await apply(job.jobId, { allOrNothing: 'true' });
+  expect([response.status, response.body.type, response.body.refused]).toEqual([409, '/problems/rows-refused', 3]);
+  expect((await apply(job.jobId, { allOrNothing: 'perhaps' })).status).toBe(422);
+  const misplaced = await apply(job.jobId, {}, { allOrNothing: true });
+  expect([misplaced.status, misplaced.body.errors]).toMatchObject([422, [{ pointer: '#/allOrNothing', rule: 'unknown-field' }]]);
+
+  const { body: clean } = await upload('fileNumber,destinationCountry\nW-1,AL', 'text/csv', { source: 'whole' });
+  expect((await apply(clean.jobId, { allOrNothing: 'true' }, {})).status).toBe(202);
+  expect(await ended(clean.jobId)).toMatchObject({ status: 'done', rows: { applied: 1 } });
+  expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).body.status).toBe('previewed');
+  expect(await count('planned_return')).toBe(before + 1);
+});
+
+test('a row that is given to nobody is refused in the preview, so that all or nothing holds', async () => {
+  const rows = [{ facts: { destinationCountry: 'AL' } }, { facts: { destinationCountry: 'GE' }, responsible: { officer: 'typo' } }];
+  const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson', { source: 'nobodys' });
+  expect(job.rows).toMatchObject({ read: 2, accepted: 1, refused: 1 });
+  expect((await apply(job.jobId, { allOrNothing: 'true' })).body).toMatchObject({ type: '/problems/rows-refused', refused: 1 });
+});
+
+test('so is one whose further number is another case’s, or another row’s', async () => {
+  const numbered = (...numbers: string[]) => ({ externalReferences: numbers.map((number) => ({ system: 'further', number })) });
+  await http
+    .post('/api/returns')
+    .set(await as())
+    .send(numbered('1'))
+    .expect(201);
+  const rows = [numbered('2', '1'), numbered('3', '4'), numbered('5', '4'), numbered('4')];
+  const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson');
+  expect(await refusals(job.jobId)).toEqual([
+    [1, 'externalReferences', 'reference-taken'],
+    [3, 'fileNumber', 'duplicate-number'],
+    [4, 'fileNumber', 'duplicate-number'],
+  ]);
+});
+
+const partyOf = async (user: DemoUserName) => {
+  const { body } = await http
+    .post('/api/returns')
+    .set(await as(user))
+    .send({ party: { kind: 'family' } });
+  return (await intake.outside.query('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [body.caseRef])).rows[0];
+};
+
+test('whatever else the registration would refuse is refused in the preview, and what passes there is registered', async () => {
+  const idOf = async (user: DemoUserName): Promise<string> => {
+    await http.get('/api/returns').set(await as(user));
+    return (await intake.outside.query(`SELECT user_id FROM account WHERE user_id LIKE '%' || $1`, [user])).rows[0].user_id;
+  };
+  const deputy = async (user: DemoUserName) => ({ user: await idOf(user), from: '2030-01-01', until: '2030-01-02' });
+  const paper = { kind: 'EV-16', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
+  const rows = [
+    { party: await partyOf('oskar.officer') },
+    { responsible: { deputy: await deputy('olga.officer') } },
+    { responsible: { deputy: await deputy('oskar.officer') } },
+    { responsible: { officer: await idOf('sara.senior'), deputy: await deputy('omar.officer') } },
+    { persons: [{ personRef: randomUUID() }] },
+    { evidence: [{ ...paper, persons: ['row-0'] }] },
+    { externalReferences: ['file', 'foreseen'].map((system) => ({ system, number: '1' })) },
+    { party: await partyOf('omar.officer'), responsible: { deputy: await deputy('omar.officer') } },
+  ];
+  const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson', { source: 'foreseen' });
+  expect(await refusals(job.jobId)).toEqual([
+    [1, 'party/partyId', 'not-found'],
+    ...[2, 3, 4].map((row) => [row, 'responsible/deputy', 'deputy-unequal']),
+    [5, 'persons/0/personRef', 'person-new'],
+    [6, 'evidence/0/persons/0', 'evidence-persons'],
+    [7, 'fileNumber', 'duplicate-number'],
+  ]);
+  await apply(job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ refused: 7, applied: 1 });
+});
+
+test('CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
+  const all = process.env['TEST_FULL'] === '1' ? 3_000 : 600;
+  const { body: job } = await upload(
+    ctdcRecords()
+      .split('\n', all + 1)
+      .join('\n'),
+    'text/csv',
+    { source: 'ctdc' },
+  );
+  expect(job).toMatchObject({ status: 'previewed', rows: { read: all, accepted: all, refused: 0 } });
+  const before = await count('planned_return');
+  await apply(job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ applied: all });
+  expect(await count('planned_return')).toBe(before + all);
+  expect(await intake.said('return.submitted')).toHaveLength(all);
+  const { rows } = await intake.outside.query(
+    `SELECT count(*) FILTER (WHERE own_wish)::int AS own, count(*) FILTER (WHERE destination_country IS NOT NULL)::int AS there,
+            count(*) FILTER (WHERE facts::text LIKE '%"no"%')::int AS no, count(*)::int AS found
+       FROM return_revision JOIN external_reference USING (return_id) WHERE system = 'import:ctdc'`,
+  );
+  expect(rows[0]).toEqual({ found: all, own: 0, there: 0, no: 0 });
+});
+
+test('a workbook is previewed and applied like any other file: dates, numbers and ticks as the sheet holds them', async () => {
+  const header = ['prs_FirstName', 'prs_SecondName', 'prs_Birthdate', 'prs_Gender', 'prs_Citizenship', 'con_Consent', 'fileNumber'];
+  const row = (name: string, country: string, number: number): object[] => [
+    ...[{ value: name }, { value: 'Sheetia' }, { value: new Date('1999-04-05T00:00:00Z'), type: Date, format: 'yyyy-mm-dd' }],
+    ...[{ value: 'Feminine' }, { value: country }, { value: true, type: Boolean }, { value: number, type: Number }],
+  ];
+  const rows = [header.map((value) => ({ value })), row('Ada', 'AL', 1), row('Bo', 'Atlantis', 2), row('Cy', 'MEX', 3)];
+  const sheets = [{ data: rows }, { data: [row('Di', 'AL', 4)] }];
+  const { body: job } = await upload(await writeXlsx(sheets).toBuffer(), XLSX, { source: 'workbook' });
+  expect(job.warnings).toEqual(['only the first of 2 sheets is read']);
+  expect(job).toMatchObject({ status: 'previewed', rows: { read: 3, accepted: 2, refused: 1, applied: 0 } });
+  expect(await refusals(job.jobId)).toEqual([[3, 'prs_Citizenship', 'unknown-value']]);
+  await apply(job.jobId);
+  expect(await ended(job.jobId)).toMatchObject({ status: 'done', rows: { applied: 2 } });
+  const found = await http
+    .get('/api/returns')
+    .query({ system: 'workbook', number: '3' })
+    .set(await as());
+  const shown = await http.get(`/api/returns/${found.body.items[0].caseRef}`).set(await as());
+  expect(shown.body).toMatchObject({ facts: { gender: 'feminine', nationalities: ['MX'] } });
+});
+
+if (TEMPLATE !== undefined) {
+  test('the publisher’s empty XLSX template holds no row: refused by name', async () => {
+    const response = await upload(readFileSync(TEMPLATE), XLSX);
+    expect([response.status, response.body.errors[0].rule]).toEqual([422, 'empty']);
+  });
+}
+
+test('JSON lines: a broken line refuses that line', async () => {
+  const lines = [
+    JSON.stringify({
+      facts: { detained: 'no', destinationCountry: 'AL' },
+      persons: [{}],
+      externalReferences: [{ system: 'case-system', number: 'J-1' }],
+    }),
+    '{"facts":',
+    JSON.stringify({ prs_Gender: 'Feminine' }),
+    JSON.stringify({ facts: { stateless: 'yes', nationalities: ['AL'] } }),
+  ].join('\n');
+  const { body: job } = await upload(lines, 'application/x-ndjson');
+  expect(job.rows).toMatchObject({ read: 4, accepted: 2, refused: 2 });
+  expect(await refusals(job.jobId)).toEqual([
+    [2, '', 'json'],
+    [4, 'facts/stateless', 'contradiction'],
+    [4, 'facts/nationalities', 'contradiction'],
+  ]);
+  await apply(job.jobId);
+  await ended(job.jobId);
+  expect(
+    (
+      await http
+        .get('/api/returns')
+        .query({ system: 'case-system', number: 'J-1' })
+        .set(await as())
+    ).body.items,
+  ).toHaveLength(1);
+});
+
+test.each<[string, string | Buffer, string, number, string | undefined]>([
+  ['no known column', 'colour,shape\nred,round\n', 'text/csv', 422, 'header'],
+  ['one column twice', 'prs_FirstName,prs_First_Name\nA,B\n', 'text/csv', 422, 'duplicate-column'],
+  ['only a header', 'prs_FirstName,prs_Gender\n', 'text/csv', 422, 'empty'],
+  ['nothing', '', 'text/csv', 422, undefined],
+  ['broken UTF-8', Buffer.from([0x70, 0x72, 0x73, 0xff, 0x0a, 0x41]), 'text/csv', 422, 'encoding'],
+  ['an unclosed quotation mark', 'prs_FirstName,prs_Gender\n"A,Feminine\n', 'text/csv', 422, 'csv'],
+  ['no workbook', 'hello', XLSX, 422, 'xlsx'],
+  ['an unknown charset', 'prs_FirstName\nA', 'text/csv; charset=ebcdic', 422, 'charset'],
+  ['plain text', 'prs_FirstName\nA', 'text/plain', 415, undefined],
+  ['JSON', '{}', 'application/json', 415, undefined],
+])('a file of %s is refused and leaves nothing', async (_what, content, type, status, rule) => {
+  const before = await count('job');
+  const response = await upload(content, type);
+  expect(response.status).toBe(status);
+  if (rule !== undefined) expect(response.body.errors[0]).toMatchObject({ rule, detail: expect.any(String) });
+  expect(await count('job')).toBe(before);
+});
+
+test('the same key with the same file is the same job, with another file it is refused', async () => {
+  const headers = await as();
+  const first = await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers);
+  expect((await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers)).body.jobId).toBe(first.body.jobId);
+  const other = await upload('prs_FirstName\nOther', 'text/csv', {}, headers);
+  expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
+});
+
+test('the digest of a file confirms no guessed name, and the plain one of an earlier version still finds its job', async () => {
+  const [headers, file] = [await as(), 'prs_FirstName\nGuessed'];
+  const { jobId } = (await upload(file, 'text/csv', {}, headers)).body;
+  const plain = createHash('sha256').update(file).digest('hex');
+  const asBefore = await intake.outside.query('UPDATE job SET file_digest = $2 WHERE job_id = $1 AND file_digest <> $2', [jobId, plain]);
+  expect(asBefore.rowCount).toBe(1);
+  expect((await upload(file, 'text/csv', {}, headers)).body.jobId).toBe(jobId);
+});
+
+/** An upload of which the header has arrived; `finish` sends a row and ends it. */
+async function begun(source: string, headers: Record<string, string>) {
+  const request = http
+    .post('/api/returns/imports')
+    .query({ source })
+    .set({ ...headers, 'content-type': 'text/csv' });
+  request.write('prs_FirstName\n');
+  const jobId = await until<string>(
+    async () => (await intake.outside.query(`SELECT job_id FROM job WHERE options ->> 'source' = $1`, [source])).rows[0]?.job_id,
+  );
+  const finish = async (): Promise<supertest.Response> => {
+    request.write('Slowia');
+    return request;
+  };
+  return { jobId, finish };
+}
+
+test('a file on a slow line keeps its job, and who repeats it meanwhile is asked to wait, not told that it is another', async () => {
+  const headers = await as();
+  const { jobId, finish } = await begun('slow', headers);
+  const repeated = await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers);
+  await intake.outside.query(`UPDATE job SET leased_until = leased_until - interval '7 minutes' WHERE job_id = $1`, [jobId]);
+  await intake.app.get(ImportWorker).look();
+  expect([repeated.status, (await finish()).status]).toEqual([503, 202]);
+  expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers)).body.jobId).toBe(jobId);
+  expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'other' }, headers)).status).toBe(409);
+});
+
+test('a file that is cancelled while it is read does not come back as a preview without its rows', async () => {
+  const { jobId, finish } = await begun('halted', await as());
+  await http.post(`/api/jobs/intake/${jobId}/cancellation`).set(await as());
+  const { status, body } = await finish();
+  expect([status, body.type]).toEqual([409, '/problems/job-ended']);
+  expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [jobId])).rowCount).toBe(0);
+});
+
+test('what a dump holds of a waiting file opens with a key that goes when the file is applied', async () => {
+  const { body: job } = await upload('prs_FirstName,fileNumber\nDumpia,D-1\n', 'text/csv', { source: 'dumped' });
+  const dump = await intake.outside.query<{ place: string; sealed: Buffer }>(
+    `SELECT 'job-row:' || job_id || ':' || row_number AS place, sealed FROM job_row WHERE job_id = $1`,
+    [job.jobId],
+  );
+  const vault = intake.app.get(IdentityVault);
+  const open = async (): Promise<string> => {
+    const key = await vault.jobKey(job.jobId);
+    return JSON.stringify(dump.rows.map(({ place, sealed }) => vault.openRow(key, place, sealed)));
+  };
+  expect(await open()).toContain('Dumpia');
+  await apply(job.jobId);
+  expect((await ended(job.jobId)).status).toBe('done');
+  const refusal = await until(() => open().then(() => undefined, (error: unknown) => error)); // prettier-ignore
+  expect(refusal).toMatchObject({ slug: 'identity-unreadable' });
+});
+
+test('a file that is cancelled while its first rows are opened has none, and nobody is on record as having read them', async () => {
+  const { jobId } = (await upload(HTCDS, 'text/csv', { source: 'cancelled-meanwhile' })).body;
+  const vault = intake.app.get(IdentityVault);
+  const jobKey = vault.jobKey.bind(vault);
+  vault.jobKey = async (id) => {
+    vault.jobKey = jobKey;
+    await http.post(`/api/jobs/intake/${id}/cancellation`).set(await as('omar.officer'));
+    return jobKey(id);
+  };
+  expect((await http.get(`/api/jobs/intake/${jobId}/first-rows`).set(await as())).body).toEqual({ items: [] });
+  const looks = await intake.outside.query(`SELECT FROM audit_entry WHERE subject = $1 AND action = 'return.read-identity'`, [jobId]);
+  expect([looks.rowCount, (await ended(jobId)).status]).toEqual([0, 'cancelled']);
+});
+
+test('no colleague applies a file: its papers would be his, and their author free to decide on them', async () => {
+  const { body: job } = await upload('fileNumber\nOMAR-1', 'text/csv', {}, await as('omar.officer'));
+  const { status, body } = await apply(job.jobId);
+  expect([status, body.type]).toEqual([403, '/problems/not-own-file']);
+});
+
+test('a job belongs to its organisation', async () => {
+  const { body: job } = await upload('prs_FirstName\nMine', 'text/csv');
+  for (const path of ['', '/refusals']) {
+    expect((await http.get(`/api/jobs/intake/${job.jobId}${path}`).set(await as('oskar.officer'))).status).toBe(404);
+  }
+  expect((await http.post(`/api/jobs/intake/${job.jobId}/application`).set(await as('oskar.officer'))).status).toBe(404);
+  expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as('mona.monitor'))).status).toBe(403);
+  const list = await http
+    .get('/api/jobs/intake')
+    .query({ limit: 2 })
+    .set(await as());
+  expect(list.body.items).toHaveLength(2);
+  expect(list.body.next).toEqual(expect.any(String));
+});
+
+test('jobs and refusals come page by page, also from the middle of a row; a made-up cursor is refused', async () => {
+  await upload('prs_FirstName\nEarlier', 'text/csv');
+  const { body: job } = await upload('prs_FirstName,fileNumber\n#REF!,#REF!\n#REF!,P-1', 'text/csv');
+  for (const [path, madeUp] of [
+    ['', ['x']],
+    [`/${job.jobId}/refusals`, [2, 2 ** 31]],
+  ] as const) {
+    const page = async (query: object) =>
+      (
+        await http
+          .get(`/api/jobs/intake${path}`)
+          .query(query)
+          .set(await as())
+      ).body;
+    const first = await page({ limit: 1 });
+    const second = await page({ limit: 2, cursor: first.next });
+    expect([...first.items, ...second.items]).toEqual((await page({ limit: 3 })).items);
+    expect((await page({ cursor: encodeCursor(madeUp) })).type).toBe('/problems/bad-cursor');
+  }
+});
+
+test('cancelled: what waits is emptied, and nothing is applied any more', async () => {
+  const { body: job } = await upload('prs_FirstName\nCancelia', 'text/csv');
+  const cancelled = await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as('omar.officer'));
+  expect([cancelled.status, cancelled.body.status]).toEqual([200, 'cancelled']);
+  expect((await apply(job.jobId)).body).toMatchObject({ type: '/problems/not-previewed', state: 'cancelled' });
+  const detail = { status: 'previewed', createdBy: expect.stringContaining('olga.officer'), accepted: job.rows.accepted, applied: 0 };
+  expect((await intake.outside.query('SELECT * FROM audit_entry WHERE subject = $1', [job.jobId])).rows).toMatchObject([
+    { action: 'return.cancel-import', actor: expect.stringContaining('omar.officer'), detail },
+  ]);
+  expect((await intake.outside.query('SELECT 1 FROM job_row WHERE job_id = $1', [job.jobId])).rows).toEqual([]);
+  await expect(intake.app.get(IdentityVault).jobKey(job.jobId)).rejects.toMatchObject({ slug: 'identity-unreadable' });
+  expect((await apply(job.jobId)).status).toBe(409);
+  expect((await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as())).status).toBe(409);
+});
+
+test('a file waits for a service that does not keep up, so that no alert stands behind thousands of rows', async () => {
+  const file = `ageBroad,fileNumber\n${Array.from({ length: 1_000 }, (_, index) => `21--23,W-${String(index)}`).join('\n')}`;
+  const { body: job } = await upload(file, 'text/csv', { source: 'waiting' });
+  await probe.channel.cancel('notification');
+  try {
+    await apply(job.jobId);
+    await until(async () => (await probe.depth('notification.events')) >= 300 && (await count('outbox')) === 0);
+    // Each look at the queues renews the lease.
+    const looked = async () => (await intake.outside.query('SELECT xmin::text FROM job WHERE job_id = $1', [job.jobId])).rows[0].xmin;
+    for (let looks = 0; looks < 5; looks += 1) {
+      intake.clock.advance({ minutes: 1 });
+      const before = await looked();
+      await until(async () => (await looked()) !== before, 10_000);
+    }
+    const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
+    expect(body.status).toBe('applying');
+    expect(body.rows.applied).toBeLessThanOrEqual(600);
+    expect(body.waiting.for).toBe('notification');
+    expect(Date.parse(body.waiting.since)).toBeLessThan(Date.parse(body.changedAt));
+  } finally {
+    await takeEventsOf('notification');
+  }
+  expect(await ended(job.jobId)).toMatchObject({ rows: { applied: 1_000 }, waiting: null });
+});
+
+test('a job that broke off in the middle is carried on by any replica, every row once', async () => {
+  const file = `ageBroad,fileNumber\n${Array.from({ length: 900 }, (_, index) => `21--23,R-${String(index)}`).join('\n')}`;
+  const { body: job } = await upload(file, 'text/csv', { source: 'broken-off' });
+  const application = intake.app.get(ImportApplicationService);
+  const worker = intake.app.get(ImportWorker);
+  // The process dies after its first batch: nobody holds the lease any more.
+  await intake.outside.query(
+    `CREATE FUNCTION die_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+       IF NEW.applied_count > 0 AND NEW.applied_count < 900 AND OLD.applied_count > 0 THEN RAISE EXCEPTION 'killed' USING ERRCODE = '57P01'; END IF; RETURN NEW; END $$;
+     CREATE TRIGGER die_once BEFORE UPDATE ON job FOR EACH ROW EXECUTE FUNCTION die_once();`,
+  );
+  await apply(job.jobId);
+  await until(async () => {
+    const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
+    return body.rows.applied === 200 ? true : undefined;
+  });
+  await intake.outside.query('DROP TRIGGER die_once ON job; DROP FUNCTION die_once');
+  await worker.look();
+  expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).body.status).toBe('applying');
+  await intake.outside.query(`UPDATE job SET leased_until = now() - interval '1 year' WHERE job_id = $1`, [job.jobId]);
+  await until(async () => {
+    await worker.look();
+    const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
+    return body.status === 'done' ? true : undefined;
+  });
+  const { rows } = await intake.outside.query(
+    `SELECT count(*)::int AS n, count(DISTINCT number)::int AS numbers FROM external_reference WHERE system = 'broken-off'`,
+  );
+  expect(rows[0]).toEqual({ n: 900, numbers: 900 });
+  expect(await intake.said('return.submitted')).toHaveLength(900);
+  expect(application).toBeDefined();
+});
+
+test('a row that cannot be registered after all is refused alone', async () => {
+  const { body: job } = await upload('prs_FirstName,fileNumber\nA,L-1\nB,L-2\nC,L-3\n', 'text/csv', { source: 'late' });
+  await intake.outside.query(
+    `CREATE FUNCTION refuse_one() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+       IF NEW.number = 'L-2' THEN RAISE EXCEPTION 'no' USING ERRCODE = '23514', CONSTRAINT = 'some_rule'; END IF; RETURN NEW; END $$;
+     CREATE TRIGGER refuse_one BEFORE INSERT ON external_reference FOR EACH ROW EXECUTE FUNCTION refuse_one();`,
+  );
+  await apply(job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ accepted: 2, refused: 1, applied: 2 });
+  expect(await refusals(job.jobId)).toEqual([[3, '', 'not-registered']]);
+  await intake.outside.query('DROP TRIGGER refuse_one ON external_reference; DROP FUNCTION refuse_one');
+});
+
+test('two replicas on one job refuse the rows that fail, once, and not their neighbours', async () => {
+  const { partyId } = await partyOf('olga.officer');
+  const lines = Array.from({ length: 12 }, (_, index) => JSON.stringify(index % 2 === 0 ? { party: { partyId } } : { facts: {} }));
+  const { body: job } = await upload(lines.join('\n'), 'application/x-ndjson', { source: 'replicas' });
+  expect(job.rows.refused).toBe(0);
+  await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE party_id = $1`, [partyId]);
+  await apply(job.jobId);
+  const { rows } = await intake.outside.query('SELECT options FROM job WHERE job_id = $1', [job.jobId]);
+  await intake.app.get(ImportApplicationService).run(rows[0].options.caller, job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ accepted: 6, refused: 6, applied: 6 });
+  expect((await refusals(job.jobId)).map(([row]) => row)).toEqual([1, 3, 5, 7, 9, 11]);
+});
+
+test('previews that nobody applies are erased after a week with what they hold', async () => {
+  const { body: job } = await upload('prs_FirstName\nForgotten', 'text/csv');
+  await intake.outside.query(`UPDATE job SET changed_at = now() - interval '8 days' WHERE job_id = $1`, [job.jobId]);
+  await intake.app.get(ImportWorker).look();
+  expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).status).toBe(404);
+  expect((await intake.outside.query('SELECT 1 FROM job_row WHERE job_id = $1', [job.jobId])).rows).toEqual([]);
+});

@@ -1,0 +1,140 @@
+import { refuseSeniorNotes } from '../../registration/evidence/read-evidence.js';
+import { FieldReading } from '../../person/field-reading.js';
+import { preparedRegistration } from '../../registration/create/new-registration.js';
+import type { ReferredPerson } from '../../registration/create/new-registration.js';
+import { readReturn, RETURN_FIELDS } from '../../registration/create/read-return.js';
+import type { ReadingContext, ReturnInput } from '../../registration/create/read-return.js';
+import type { Hint } from '../../registration/create/registration-rows.js';
+import { finishEvent, keepsNothing } from './htcds-columns.js';
+import { columnNamed, isSurelyHeader } from './import-columns.js';
+import type { Header } from './import-columns.js';
+import { RowDraft } from './row-draft.js';
+import type { CellProblem, Column, ReadCell } from './row-draft.js';
+
+/** A row that may be registered. */
+export interface AcceptedRow {
+  readonly input: ReturnInput;
+  readonly hints: readonly Hint[];
+}
+export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused: readonly CellProblem[] };
+
+const MAX_CELL = 2_000;
+/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`, in the language of its user. */
+const FORMULA_ERROR = /^(#(N\/[ABD]|NV|YOK|Н\/Д|GETTING_DATA)|#[¡¿]?\p{Lu}[\p{Lu}/0_]*[!?]|Err:\d{3})$/u;
+
+const isUnread = (header: Header, cells: readonly string[]): boolean =>
+  header.columns.every(({ column, index }) => keepsNothing(column) || (cells[index] ?? '').trim() === '');
+
+/** What a formula makes of an empty row. */
+const isIdle = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());
+
+/** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
+export const isBlank = (header: Header, cells: readonly string[]): boolean =>
+  isUnread(header, cells) &&
+  /^(\d{1,6}\.?)?$/.test(
+    cells
+      .filter((cell) => !isIdle(cell))
+      .join(' ')
+      .trim(),
+  );
+
+/** What would stop the registration itself: contradictions between the facts of the row. */
+function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
+  // A reference by which no paper of the row can name anybody.
+  const persons = input.persons.map((person, index): ReferredPerson => ({ personRef: `#${String(index)}`, input: person }));
+  const { problems } = preparedRegistration(input, persons, context.today);
+  return problems.length === 0 ? undefined : problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
+}
+
+function finish(draft: RowDraft, context: ReadingContext): RowResult {
+  const reading = new FieldReading();
+  const input = { ...readReturn(reading, draft.body(), context), companionsKnown: false };
+  const refused = [
+    ...draft.problems,
+    ...reading.problems.map((problem) => ({ column: draft.columnOf(problem), rule: problem.rule, detail: problem.detail })),
+  ];
+  if (refused.length > 0) return { refused };
+  const contradicting = contradictions(input, context)?.map((problem) => ({
+    ...problem,
+    column: draft.columnOf({ ...problem, pointer: `/${problem.column}` }),
+  }));
+  return contradicting === undefined ? { accepted: { input, hints: draft.hints } } : { refused: contradicting };
+}
+
+function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell): void {
+  if (cell.length > MAX_CELL) draft.refuse(title, 'length', `must have at most ${String(MAX_CELL)} characters`);
+  else if (cell.includes('\0') || cell.includes('\uFFFD')) draft.refuse(title, 'text', 'holds characters that cannot be read');
+  else if (FORMULA_ERROR.test(cell)) draft.refuse(title, 'formula-error', 'holds the error of a formula instead of a value');
+  else read(draft, cell, title);
+}
+
+/**
+ * The column that seems to hold a whole row, written with another delimiter: the file number, which is kept unsealed, or the only
+ * filled one, unless it was understood as a list.
+ */
+function slippedInto(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
+  const filled = header.columns.filter(({ index }) => (cells[index] ?? '').trim() !== '');
+  const isAlone = filled.length === 1 && Math.max(header.width, cells.length) > 1 && Object.keys(draft.facts).length === 0;
+  return filled.find(({ column, index }) => {
+    const cell = (cells[index] ?? '').trim();
+    return isAlone ? /[,;\t]/.test(cell) : column.name === 'fileNumber' && cell.includes(';');
+  })?.title;
+}
+
+/** Reads a row of a table by its header: everything that is wrong with it, or what to register. */
+export function readTableRow(header: Header, cells: readonly string[], context: ReadingContext): RowResult {
+  if (isUnread(header, cells))
+    return { refused: [{ column: '', rule: 'nothing-read', detail: 'has text only in columns that are not read' }] };
+  const draft = new RowDraft();
+  for (const { column, title, index } of header.columns) {
+    const cell = (cells[index] ?? '').trim();
+    if (cell !== '') readCell(draft, cell, title, column.read);
+  }
+  const slipped = slippedInto(header, cells, draft);
+  if (slipped !== undefined) draft.refuse(slipped, 'slipped', 'seems to hold several cells, parted by another delimiter');
+  finishEvent(draft);
+  return finish(draft, context);
+}
+
+const cellOf = (value: unknown): string | undefined => {
+  if (typeof value === 'string') return value;
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  return Array.isArray(value) && value.every((part) => typeof part === 'string') ? value.join(';') : undefined;
+};
+
+/** A line of JSON: a return as `POST /api/returns` takes it, or an object with the column names of a table. */
+export function readJsonRow(value: unknown, context: ReadingContext): RowResult {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { refused: [{ column: '', rule: 'is-object', detail: 'a line must be a JSON object' }] };
+  }
+  const names = Object.keys(value);
+  if (names.some((name) => (RETURN_FIELDS as readonly string[]).includes(name))) return readBody(value, context);
+  const draft = new RowDraft();
+  const named = new Set<Column | undefined>();
+  // Refusals are kept unsealed, and a table without a header becomes lines whose members are named by its first person.
+  const isQuoted = isSurelyHeader(names);
+  for (const [index, name] of names.entries()) {
+    const column = columnNamed(name);
+    const raw = (value as Record<string, unknown>)[name];
+    const cell = raw === null ? '' : cellOf(raw)?.trim();
+    if (column === undefined)
+      draft.refuse(isQuoted ? name.slice(0, 80) : `#${String(index + 1)}`, 'unknown-column', 'is no column that is understood');
+    else if (named.has(column)) draft.refuse(name.slice(0, 80), 'duplicate-column', 'is there twice, under two names');
+    else if (cell === undefined) draft.refuse(name.slice(0, 80), 'value', 'must be text, a number, true, false or a list of texts');
+    else if (cell !== '') readCell(draft, cell, name, column.read);
+    named.add(column);
+  }
+  if (names.length === 0) draft.refuse('', 'empty', 'the object says nothing');
+  finishEvent(draft);
+  return finish(draft, context);
+}
+
+function readBody(value: object, context: ReadingContext): RowResult {
+  const reading = new FieldReading();
+  const input = readReturn(reading, value, context);
+  refuseSeniorNotes(reading, input.evidence);
+  const refused = reading.problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
+  if (refused.length > 0) return { refused };
+  const contradicting = contradictions(input, context);
+  return contradicting === undefined ? { accepted: { input, hints: [] } } : { refused: contradicting };
+}

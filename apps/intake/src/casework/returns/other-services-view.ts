@@ -1,0 +1,17 @@
+import type { CaseStanding, Review } from '../../case/state/case-snapshot.js';
+import type { DerivedState } from '../../case/state/return-state.js';
+
+/** What readers see of a risk review. */
+export function reviewView(review: Review) {
+  const { reviewId, individualLevel, destinationLevel, overallLevel, factors, child, safeguards } = review;
+  const levels = { individualLevel, destinationLevel, overallLevel, factors, child };
+  const { met: satisfied, na: notApplicable } = safeguards;
+  return { reviewId, asOf: review.asOf.toISOString(), validUntil: review.validUntil.toISOString(), ...levels, satisfied, notApplicable };
+}
+
+/** What readers see of the support at the destination. */
+export function supportView(request: NonNullable<CaseStanding['supportRequest']>, { clearance }: DerivedState) {
+  const { supportRequestId, services: required, partnersAsked } = request;
+  const { confirmed, uncovered } = clearance.cover;
+  return { supportRequestId, required, confirmed, uncovered, partnersAsked };
+}

@@ -1,0 +1,186 @@
+import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Put, Query } from '@nestjs/common';
+import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { dayOf } from '@safeguard/contracts';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, Clock, IfMatch, UuidPipe } from '@safeguard/platform';
+import type { CaseAnswer } from '../../case/act/case-act.service.js';
+import { DraftService } from '../../registration/draft/draft.service.js';
+import type { DraftAnswer } from '../../registration/draft/draft.service.js';
+import { FieldReading } from '../../person/field-reading.js';
+import {
+  DraftQuery,
+  IdentityQuery,
+  ListQuery,
+  PatchBody,
+  RegisterBody,
+  ReturnBody,
+  SearchBody,
+} from '../../registration/create/planned-return.dto.js';
+import { IdentityView, KeptDraftView, RegisteredView, ReturnPage, ReturnView } from './return-view.dto.js';
+import { readReturn } from '../../registration/create/read-return.js';
+import { RegistrationService } from '../../registration/create/registration.service.js';
+import type { RegistrationAnswer } from '../../registration/create/registration.service.js';
+import { ReturnListService } from './return-list.service.js';
+import { ReturnViewService } from './return-view.service.js';
+import { fieldProblems, RevisionService } from '../../registration/revision/revision.service.js';
+import type { Revised } from '../../registration/revision/revision-record.service.js';
+
+/** Planned returns: registered, revised, read (design 7). Bodies are read field by field, so that every mistake is told at once. */
+@ApiTags('returns')
+@Controller('api/returns')
+export class PlannedReturnController {
+  constructor(
+    private readonly registrations: RegistrationService,
+    private readonly revisions: RevisionService,
+    private readonly drafts: DraftService,
+    private readonly views: ReturnViewService,
+    private readonly lists: ReturnListService,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Registers a return, or with `draft: true` keeps a draft. Everything may be unknown; nothing may contradict itself. */
+  @Post()
+  @Allows('return.register')
+  @Idempotent()
+  @ApiBody({ type: RegisterBody })
+  @ApiCreatedResponse({ type: RegisteredView })
+  @ApiProblems('invalid-fields', 'reference-taken', 'idempotency-key-required', 'idempotency-key-reused', 'not-found')
+  async register(@CurrentCaller() caller: Caller, @Body() body: unknown): Promise<RegistrationAnswer | DraftAnswer> {
+    const reading = new FieldReading();
+    const { draft, contents } = splitDraft(reading, body);
+    if (draft && reading.problems.length === 0) return this.drafts.create(caller, contents);
+    const input = readReturn(reading, contents, { today: dayOf(this.clock.now()), roles: caller.roles });
+    if (reading.problems.length > 0) throw fieldProblems(reading.problems);
+    return this.registrations.register(caller, input);
+  }
+
+  @Get()
+  @Allows('return.read')
+  @ApiOkResponse({ type: ReturnPage, description: 'Newest first' })
+  @ApiProblems('bad-cursor', 'invalid-fields')
+  list(@CurrentCaller() caller: Caller, @Query() query: ListQuery): Promise<ReturnPage> {
+    return this.lists.list(caller, query);
+  }
+
+  /**
+   * The same list, asked for in a body: here `q` finds persons too, whose names belong in no address and no log. Recorded with its purpose
+   * and whom it found.
+   */
+  @Post('search')
+  @HttpCode(200)
+  @Allows('return.read')
+  @Header('cache-control', 'no-store')
+  @ApiOkResponse({ type: ReturnPage, description: 'Newest first' })
+  @ApiProblems('bad-cursor', 'invalid-fields')
+  search(@CurrentCaller() caller: Caller, @Body() { purpose, ...query }: SearchBody): Promise<ReturnPage> {
+    return this.lists.list(caller, query, purpose);
+  }
+
+  /** A return as it stands: open safeguards with standing, source and next step, and whose turn it is. No identity. */
+  @Get(':caseRef')
+  @Allows('return.read')
+  @Header('cache-control', 'no-store')
+  @ApiOkResponse({ type: ReturnView })
+  @ApiProblems('not-found')
+  async get(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<ReturnView> {
+    const view = await this.views.get(caller, caseRef);
+    if (view.state !== 'draft') return view;
+    return Object.assign(view, await this.drafts.contents(caller, caseRef));
+  }
+
+  /** Names, numbers, contact, places of risk, issuers: to the case's own side, recorded with its purpose. */
+  @Get(':caseRef/identity')
+  @Allows('return.read-identity')
+  @Header('cache-control', 'no-store')
+  @ApiOkResponse({ type: IdentityView })
+  @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
+  identity(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Query() query: IdentityQuery,
+  ): Promise<IdentityView> {
+    return this.views.identity(caller, caseRef, query.purpose);
+  }
+
+  /** Changes what is on record; the result is a new revision, or none where nothing differs. */
+  @Patch(':caseRef')
+  @Allows('return.revise')
+  @Idempotent()
+  @ApiBody({ type: PatchBody })
+  @ApiOkResponse({ description: 'caseRef, revision, state, reasons, persons, evidenceIds, changed' })
+  @ApiProblems(
+    'invalid-fields',
+    'not-found',
+    'revision-changed',
+    'revision-required',
+    'case-ended',
+    'too-much-evidence',
+    'not-submitted',
+    'senior-required',
+    'another-person',
+    'correction-on-the-way',
+    'word-of-the-person',
+  )
+  revise(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() body: unknown,
+  ): Promise<Revised & CaseAnswer> {
+    return this.revisions.revise(caller, { caseRef, revision }, { right: 'return.revise', kind: 'revise' }, body);
+  }
+
+  /** Replaces the contents of a draft. */
+  @Put(':caseRef/draft')
+  @Allows('return.register')
+  @Idempotent()
+  @ApiBody({ type: ReturnBody })
+  @ApiOkResponse({ type: KeptDraftView, description: 'The draft is kept' })
+  @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed')
+  replaceDraft(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Body() body: unknown,
+    @Query() { draftVersion }: DraftQuery,
+  ): Promise<KeptDraftView> {
+    return this.drafts.replace(caller, caseRef, body as object, draftVersion);
+  }
+
+  /** Discards a draft. What was submitted is never deleted. */
+  @Delete(':caseRef')
+  @Allows('return.register')
+  @Idempotent()
+  @HttpCode(204)
+  @ApiNoContentResponse()
+  @ApiProblems('not-found', 'already-submitted')
+  discard(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<void> {
+    return this.drafts.discard(caller, caseRef);
+  }
+
+  /** Submits a draft under the same reference. */
+  @Post(':caseRef/submission')
+  @Allows('return.register')
+  @Idempotent()
+  @ApiCreatedResponse({ type: RegisteredView })
+  @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed', 'reference-taken')
+  submit(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Query() { draftVersion }: DraftQuery,
+  ): Promise<RegistrationAnswer> {
+    return this.drafts.submit(caller, caseRef, draftVersion);
+  }
+}
+
+/** Whether the body is kept as a draft, and the body without that word. */
+function splitDraft(reading: FieldReading, body: unknown): { readonly draft: boolean; readonly contents: object } {
+  if (typeof body !== 'object' || body === null || Array.isArray(body)) {
+    reading.refuse('', 'is-object', 'must be an object');
+    return { draft: false, contents: {} };
+  }
+  const { draft, ...contents } = body as Record<string, unknown>;
+  if (draft !== undefined) reading.boolean(draft, '/draft');
+  return { draft: draft === true, contents };
+}

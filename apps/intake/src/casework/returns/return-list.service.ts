@@ -1,0 +1,148 @@
+import { Injectable } from '@nestjs/common';
+import { dayOf, isUuid } from '@safeguard/contracts';
+import type { Purpose } from '@safeguard/contracts';
+import { isAllowed, isAllowedIn, isShown, purposeOf } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { badCursor, decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { isCoolingOff } from '../../case/approval-rules/cooling-off.js';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { queryCompounds, searchCompounds } from '../../vault/identity-vault/search-words.js';
+import { narrowingOf } from './list-filter.js';
+import type { ListQuery } from '../../registration/create/planned-return.dto.js';
+import { listReturns } from './return-list.queries.js';
+import type { ListFilter, ListOrder, ListRow } from './return-list.queries.js';
+import type { ReturnPage, ReturnSummary } from './return-view.dto.js';
+import { findByFileNumber, findByReference, findByTokens } from './return-view.queries.js';
+import type { SealedCandidate } from './return-view.queries.js';
+import { windowOf } from './travel-window.js';
+import { isTurnOf } from '../../case/state/your-turn.js';
+
+const iso = (at: Date): string => at.toISOString();
+
+/** When something falls due, as a list writes it: an instant, or never. */
+const isDue = (text: string): boolean => text === 'infinity' || isCursorInstant(text);
+
+/** Where the page before ended, in an order; `bad-cursor` 400 for what no list of this service gave. */
+function positionIn(cursor: string, order: ListOrder): readonly string[] {
+  const position = decodeCursor(cursor, order === 'due' ? 3 : 1).map(String);
+  const [rank = '', due = ''] = position;
+  const isOurs = isUuid(position.at(-1) ?? '') && (order === 'newest' || (/^[0-3]$/.test(rank) && isDue(due)));
+  if (!isOurs) throw badCursor();
+  return position;
+}
+
+interface Found {
+  readonly returnIds: readonly string[];
+  /** Those of them whose person was recognised; undefined where nobody was looked for by name. */
+  readonly persons?: readonly string[];
+  /** There may be others of this name. */
+  readonly partial?: boolean;
+}
+
+/** Lists of returns, and who is found in them: what the caller's organisation and roles may see, never more. */
+@Injectable()
+export class ReturnListService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Newest first, or what needs the caller first, a page at a time; a search that names its purpose finds persons too, and is on record with what it showed.
+   * `bad-cursor` 400.
+   */
+  list(caller: Caller, query: ListQuery, purpose?: Purpose): Promise<ReturnPage> {
+    const limit = query.limit ?? 50;
+    const order = query.order ?? 'newest';
+    const after = query.cursor === undefined ? undefined : positionIn(query.cursor, order);
+    return this.transactions.run(caller, async (tx) => {
+      const found = await this.search(tx, caller, query, purpose);
+      const rows = await listReturns(tx, {
+        of: reachOf(caller),
+        reader: caller,
+        limit: limit + 1,
+        ...(query.awaitsSecondSignature === undefined ? {} : { awaitsSecondSignature: query.awaitsSecondSignature }),
+        ...(query.state === undefined ? {} : { states: query.state }),
+        ...narrowingOf(caller.userId, query),
+        ...(found === undefined ? {} : { returnIds: found.returnIds }),
+        order,
+        ...(after === undefined ? {} : { after }),
+      });
+      const page = rows.slice(0, limit);
+      const last = page.at(-1);
+      const shown = page.map(({ caseRef }) => caseRef);
+      if (purpose !== undefined) await this.recordSearch(tx, caller, purpose, found, page);
+      else await recordList(tx, { action: 'return.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
+      return {
+        items: page.map((row) => summary(row, caller, this.clock.now())),
+        next: rows.length > limit && last !== undefined ? encodeCursor(last.position) : null,
+        partial: found?.partial ?? false,
+      };
+    });
+  }
+
+  /** What was looked for is not on record: it may be a name. What it was for is, what it showed, and whom it recognised. */
+  private async recordSearch(tx: Tx, caller: Caller, purpose: Purpose, found: Found | undefined, page: readonly ListRow[]): Promise<void> {
+    const by = found?.persons === undefined ? 'reference' : 'person';
+    const shown = page.map(({ caseRef }) => caseRef);
+    if (by === 'reference' && shown.length === 0) return;
+    const recognised = page.filter(({ returnId }) => found?.persons?.includes(returnId));
+    const entries = [
+      { action: 'return.search', caller, subject: caller.organisation, detail: { by, purpose, shown } },
+      ...recognised.map(({ caseRef: subject }) => {
+        return { action: 'return.read-identity', caller, subject, detail: { purpose, what: 'search' } };
+      }),
+    ];
+    await recordAudit(tx, entries, this.clock.now());
+  }
+
+  /** What a search finds; persons only for whoever may read identities and says what for, and verified after decryption. */
+  private async search(tx: Tx, caller: Caller, query: ListQuery, purpose: Purpose | undefined): Promise<Found | undefined> {
+    if (query.system !== undefined && query.number !== undefined)
+      return { returnIds: await findByFileNumber(tx, caller.organisation, query.system, query.number) };
+    if (query.q === undefined) return undefined;
+    const referred = await findByReference(tx, query.q);
+    if (purpose === undefined || !isAllowed(caller.roles, 'return.read-identity')) return referred;
+    const tokens = this.vault.queryTokens(query.q);
+    if (tokens.length === 0) return referred;
+    const wanted = queryCompounds(query.q);
+    const { candidates, partial } = await findByTokens(tx, tokens);
+    const vault = await this.vault.openPersons(candidates.map(({ personRef }) => personRef));
+    const names = ({ personRef, sealed }: SealedCandidate): boolean =>
+      searchCompounds(vault.open(`person:${personRef}`, sealed)).some(({ text }) => wanted.includes(text));
+    const persons = candidates.filter((each) => vault.knows(each.personRef) && names(each)).map(({ returnId }) => returnId);
+    return { returnIds: [...new Set([...referred.returnIds, ...persons])], persons, partial: partial || referred.partial };
+  }
+}
+
+/** The list of the widest relation in which the caller may read: oversight all others', the authority its own, else by invitation. */
+function reachOf({ roles, organisation, userId }: Caller): ListFilter['of'] {
+  if (isAllowedIn('mandate', roles, 'return.read')) return { otherThan: organisation };
+  return isAllowedIn('own', roles, 'return.read') ? { organisation } : { invited: userId };
+}
+
+function summary(row: ListRow, caller: Caller, now: Date): ReturnSummary {
+  const own = row.authority === caller.organisation && isShown('return.own-notes', caller.roles);
+  return {
+    caseRef: row.caseRef,
+    authority: row.authority,
+    revision: row.revision,
+    state: row.state,
+    reasons: isCoolingOff(row.consentWithdrawnAt, now) ? [...row.reasons, 'T-09'] : row.reasons,
+    since: iso(row.since),
+    dueOn: row.dueAt === null ? null : dayOf(row.dueAt),
+    turnOf: row.turnOf,
+    yourTurn: isTurnOf(caller, row),
+    registeredAt: iso(row.registeredAt),
+    destinationCountry: row.destinationCountry,
+    destinationRegion: row.destinationRegion,
+    travelWindow: windowOf(row.windowEarliest, row.windowLatest),
+    level: row.level,
+    responsibleOfficer: own ? row.responsibleOfficer : null,
+    team: own ? row.team : null,
+    news: row.news,
+  };
+}

@@ -1,0 +1,265 @@
+import { isUuid } from '@safeguard/contracts';
+import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { CUT_SHORT } from '../../travel/departure/aborted-departure-sql.js';
+import { CONSENT_CODES } from '../../person/consent-facts.js';
+import type { ConsentNote } from '../../person/consent-facts.js';
+import { sameCountry } from '../../registration/consent/same-country-sql.js';
+import type { RelatedFile } from '../../registration/same-person/linked-case.js';
+import type { Doubt } from '../../registration/evidence/consent-doubts.js';
+import type { MadeForPlan } from '../../registration/evidence/evidence-scope.js';
+import { ACTS_IN_PERSON, ACTS_TODAY } from './list-filter.js';
+import type { NewDanger } from '../../registration/evidence/new-risks.js';
+import { presentSince, revisedAt } from '../../case/state/principal-since-sql.js';
+import { DOUBTS_SO_FAR, MADE_FOR, NEW_DANGERS } from '../../registration/evidence/revision-history-sql.js';
+import type { TurnAbout } from '../../case/state/whose-turn.js';
+import type { NextStep } from '../../case/state/your-turn.js';
+
+/** From now on only what happens later is new to this account. */
+export async function keepLook(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
+  await tx.query(
+    `INSERT INTO case_look (return_id, user_id, looked_at) VALUES ($1, $2, $3)
+     ON CONFLICT (return_id, user_id) DO UPDATE SET looked_at = excluded.looked_at`,
+    [returnId, userId, at],
+  );
+}
+
+/** Who answers for a case today, and who of them and the reader may not take its next step. */
+export async function whoMay(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
+  const rows = await tx.query<Omit<NextStep, 'turnOf'>[]>(
+    `SELECT ${ACTS_IN_PERSON} AS "actsInPerson", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
+    [returnId, about, userId],
+  );
+  return rows[0] ?? { actsInPerson: null, barred: [] };
+}
+
+const MAX_FOUND = 500;
+/** Each of them is deciphered, and nobody reads through more. */
+const MOST_PERSONS = 250;
+
+/** Returns with that case reference or the end of one by which people call it, or of the caller's organisation with a file number that begins so. */
+export async function findByReference(tx: Tx, text: string): Promise<{ readonly returnIds: string[]; readonly partial: boolean }> {
+  const rows = await tx.query<{ return_id: string }[]>(
+    `SELECT f.return_id FROM find_by_number($1, $2) f (return_id)
+     UNION ALL SELECT s.return_id FROM find_by_short_reference($1, $2) s (return_id)
+     UNION ALL SELECT p.return_id FROM planned_return p WHERE p.case_ref = $3::uuid`,
+    [text, MAX_FOUND, isUuid(text) ? text : null],
+  );
+  return { returnIds: [...new Set(rows.map((row) => row.return_id))], partial: rows.length >= MAX_FOUND };
+}
+
+export async function findByFileNumber(tx: Tx, organisation: string, system: string, number: string): Promise<string[]> {
+  const rows = await tx.query<{ return_id: string }[]>(
+    'SELECT e.return_id FROM external_reference e WHERE e.organisation = $1 AND e.system = $2 AND e.number = $3',
+    [organisation, system, number],
+  );
+  return rows.map((row) => row.return_id);
+}
+
+export interface SealedCandidate {
+  readonly returnId: string;
+  readonly personRef: string;
+  readonly sealed: Buffer;
+}
+
+/** Persons whose truncated tokens match: candidates, verified after decryption (design 10, ruling 20); of a frequent name the first. */
+export async function findByTokens(
+  tx: Tx,
+  tokens: readonly number[],
+): Promise<{ readonly candidates: readonly SealedCandidate[]; readonly partial: boolean }> {
+  const rows = await tx.query<(SealedCandidate | (Omit<SealedCandidate, 'sealed'> & { readonly sealed: null }))[]>(
+    `SELECT i.return_id AS "returnId", f.person_ref AS "personRef", i.sealed
+       FROM find_by_tokens($1::bigint[], $2) f (person_ref) LEFT JOIN person_identity i USING (person_ref)`,
+    [tokens, MOST_PERSONS],
+  );
+  return { candidates: rows.filter((row) => row.sealed !== null), partial: rows.length === MOST_PERSONS };
+}
+
+export interface EvidenceView {
+  readonly evidenceId: string;
+  readonly revision: number;
+  readonly kind: string;
+  readonly outcome: string;
+  readonly basis: string;
+  readonly issuerRole: string;
+  readonly validFrom: string;
+  readonly validUntil: string | null;
+  readonly safeguards: readonly string[] | null;
+  readonly persons: readonly string[] | null;
+  /** base64: what the paper is called, as its record was sealed. */
+  readonly document: string | null;
+  readonly issuer: string | null;
+  readonly recordedAt: string;
+}
+
+interface StoredObjection {
+  readonly objectionId: string;
+  readonly lodgedBy: string;
+  readonly lodgedAt: string;
+  readonly actId: string;
+  /** base64: the grounds, as the act gives them. */
+  readonly sealed: string | null;
+  /** Outcome of the newest resolution that stands; `taken-back` by the side that lodged it. */
+  readonly outcome: 'upheld' | 'partly-upheld' | 'dismissed' | 'taken-back' | null;
+}
+
+export interface DetailRow {
+  readonly facts: Facts;
+  readonly newDangers: readonly NewDanger[];
+  readonly doubts: readonly Doubt[];
+  readonly persons: readonly CodedPerson[];
+  readonly addedServices: readonly ServiceCode[];
+  readonly excludedPlaces: readonly string[];
+  readonly windowEarliest: string | null;
+  readonly windowLatest: string | null;
+  readonly additive: boolean;
+  readonly recordedAt: Date;
+  readonly registeredAt: Date;
+  readonly responsibleOfficer: string | null;
+  readonly deputy: string | null;
+  readonly deputyFrom: string | null;
+  readonly deputyUntil: string | null;
+  readonly team: string | null;
+  readonly evidence: readonly (EvidenceView & MadeForPlan)[] | null;
+  readonly references: readonly { readonly system: string; readonly number: string }[] | null;
+  readonly hints: readonly { readonly fact: string; readonly says: string; readonly column: string }[] | null;
+  readonly party: {
+    readonly partyId: string;
+    readonly kind: string;
+    readonly members: readonly { caseRef: string; state: string }[];
+  } | null;
+  readonly cutShort: boolean;
+  readonly relatedFiles: readonly RelatedFile[] | null;
+  readonly objections: readonly StoredObjection[] | null;
+  readonly asked: readonly { readonly fact: string; readonly at: string; readonly whose: string; readonly by: string | null }[] | null;
+  readonly consents:
+    | readonly {
+        readonly personRef: string;
+        readonly code: string;
+        readonly given: boolean;
+        readonly at: string;
+        readonly note?: ConsentNote;
+      }[]
+    | null;
+}
+
+export interface FamilyAdult {
+  readonly caseRef: string;
+  readonly state: string;
+  readonly ageBand: string;
+  readonly gender: string;
+}
+
+/** Whom a separation accepts as the parent. Not from their standings: these lock, and a departure locks the family in another order. */
+export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[]> {
+  return tx.query<FamilyAdult[]>(
+    `SELECT o.case_ref AS "caseRef", o.state,
+            coalesce(v.facts ->> 'ageBand', 'unknown') AS "ageBand", coalesce(v.facts ->> 'gender', 'unknown') AS gender
+       FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id
+       JOIN return_revision v ON v.return_id = o.return_id AND v.revision = o.revision
+      WHERE p.return_id = $1 AND is_reviewed_as_adult(o.return_id) ORDER BY o.return_id`,
+    [returnId],
+  );
+}
+
+/** Of return `$1`: the newest word for each person and purpose. A no of a former entry is looked for only where somebody was taken off. */
+const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
+  SELECT DISTINCT ON (person_ref, code) person_ref AS "personRef", code, given, at, note FROM (
+    SELECT k.person_ref, k.code, k.given, k.at,
+           CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country'
+                WHEN k.given AND awaits_guardian(k.person_ref, k.code) THEN 'needs-guardian' END AS note
+      FROM consent k WHERE k.return_id = $1
+    UNION ALL
+    SELECT n.person_ref, code, false, at, CASE WHEN former_no_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
+      FROM person n, unnest('{CN-02,CN-03}'::text[]) code, no_since_yes_at(n.person_ref, code) at
+     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
+    UNION ALL
+    SELECT n.person_ref, code, false, at, 'of-former-entry'
+      FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_no_at(n.person_ref, code) at
+     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
+       AND EXISTS (SELECT FROM person gone WHERE gone.return_id = $1 AND gone.left_at IS NOT NULL)) word
+   ORDER BY person_ref, code, at DESC, given, note NULLS FIRST) c)`;
+
+/** What the current revision says, besides what the state follows from. */
+export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | undefined> {
+  const rows = await tx.query<DetailRow[]>(
+    `SELECT v.facts, v.persons, v.added_services AS "addedServices", v.excluded_places AS "excludedPlaces",
+            v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
+            p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
+            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${CUT_SHORT}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
+            ${DOUBTS_SO_FAR} AS doubts,
+            (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
+                      'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
+                      'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,
+                      'recordedAt', a.recorded_at, ${MADE_FOR}) ORDER BY e.kind, e.valid_from, e.evidence_id)
+               FROM evidence e JOIN act a ON a.act_id = e.act_id WHERE e.return_id = p.return_id
+                AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
+            (SELECT json_agg(json_build_object('system', x.system, 'number', x.number) ORDER BY x.system, x.number)
+               FROM external_reference x WHERE x.return_id = p.return_id) AS "references",
+            (SELECT json_agg(json_build_object('fact', h.fact, 'says', h.says, 'column', h.source_column) ORDER BY h.fact)
+               FROM fact_hint h WHERE h.return_id = p.return_id) AS hints,
+            (SELECT json_build_object('partyId', f.party_id, 'kind', f.kind, 'members',
+                      (SELECT json_agg(json_build_object('caseRef', m.case_ref, 'state', m.state) ORDER BY m.return_id)
+                         FROM planned_return m WHERE m.party_id = f.party_id))
+               FROM party f WHERE f.party_id = p.party_id) AS party,
+            (SELECT json_agg(json_build_object('fileRef', f.file_ref, 'relation', f.relation, 'authority', f.authority, 'caseRef', f.case_ref,
+                      'outcome', f.outcome, 'questions', f.questions, 'named', f.named)) FROM related_files(p.return_id) f) AS "relatedFiles",
+            (SELECT json_agg(json_build_object('objectionId', o.objection_id, 'lodgedBy', o.lodged_role, 'lodgedAt', o.lodged_at, 'actId', o.act_id,
+                      'sealed', (SELECT encode(w.sealed, 'base64') FROM act w WHERE w.act_id = o.act_id), 'outcome', CASE WHEN EXISTS (SELECT FROM act t WHERE t.retracts = o.act_id) THEN 'taken-back' ELSE
+                        outcome_of(o.objection_id) END) ORDER BY o.lodged_at)
+               FROM objection o WHERE o.return_id = p.return_id) AS objections,
+            (SELECT json_agg(json_build_object('fact', q.fact, 'at', q.happened_at, 'whose', q.whose,
+                      'by', CASE q.organisation WHEN current_setting('app.organisation', true) THEN q.recorded_by END) ORDER BY q.fact)
+               FROM (SELECT DISTINCT ON (f.fact) f.fact, a.* FROM act a CROSS JOIN LATERAL jsonb_array_elements_text(a.payload -> 'asked') f (fact)
+                      WHERE a.return_id = p.return_id AND a.kind = 'record-unknown' AND NOT v.facts ? f.fact
+                        -- What was known since was asked anew, or never.
+                        AND NOT EXISTS (SELECT FROM act c WHERE c.return_id = a.return_id AND c.recorded_at > a.recorded_at AND c.payload -> 'changed' ? f.fact)
+                      ORDER BY f.fact, a.recorded_at DESC) q) AS asked,
+            ${CONSENTS} AS consents
+       FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
+      WHERE p.return_id = $1`,
+    [returnId],
+  );
+  return rows[0];
+}
+
+export interface SealedRow {
+  readonly persons: readonly {
+    readonly personRef: string;
+    readonly role: 'principal' | 'accompanying';
+    readonly erased: boolean;
+    readonly takenOff: boolean;
+    readonly sealed: string | null;
+  }[];
+  readonly places: readonly { readonly id: string; readonly place: string; readonly sealed: string | null }[] | null;
+  readonly issuers: readonly { readonly evidenceId: string; readonly kind: string; readonly sealed: string }[] | null;
+  readonly disclosureRevision: number | null;
+  readonly disclosure: Buffer | null;
+}
+
+/**
+ * Everything sealed of a case that the caller may read; no row where there is no key, or none for this caller. Without who issued what
+ * was taken back: a consent of the wrong case is issued by somebody else, by name. `former`: with whoever is not on the return any more, and
+ * what was recorded while somebody else was its person.
+ */
+export async function loadSealed(tx: Tx, returnId: string, former: boolean): Promise<SealedRow | undefined> {
+  const rows = await tx.query<SealedRow[]>(
+    `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role, 'erased', n.erased_at IS NOT NULL,
+                      'takenOff', n.left_at IS NOT NULL, 'sealed', encode(i.sealed, 'base64')) ORDER BY n.role DESC, n.person_ref), '[]')
+               FROM person n LEFT JOIN person_identity i USING (person_ref)
+              WHERE n.return_id = k.return_id AND ($2 OR n.left_at IS NULL)) AS persons,
+            (SELECT json_agg(json_build_object('id', x.place_of_risk_id, 'place', x.place_id, 'sealed', encode(x.sealed, 'base64')))
+               FROM place_of_risk x WHERE x.return_id = k.return_id AND x.removed_by IS NULL AND ($2 OR x.recorded_at >= s.since)) AS places,
+            (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'sealed', e.issuer) ORDER BY e.kind)
+               FROM evidence e WHERE e.return_id = k.return_id AND e.issuer IS NOT NULL AND ($2 OR ${revisedAt('e')} >= s.since)
+                AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS issuers,
+            d.revision AS "disclosureRevision", d.sealed AS disclosure
+       FROM case_key k
+      CROSS JOIN LATERAL (SELECT ${presentSince('k.return_id')} AS since) s
+       LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = k.return_id AND ($2 OR ${revisedAt('x')} >= s.since)
+                           ORDER BY x.revision DESC LIMIT 1) d ON true
+      WHERE k.return_id = $1`,
+    [returnId, former],
+  );
+  return rows[0];
+}

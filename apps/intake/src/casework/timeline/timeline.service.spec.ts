@@ -1,0 +1,98 @@
+import type { DemoUserName } from '@safeguard/identity';
+import { encodeCursor } from '@safeguard/persistence';
+import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
+import { becomes, OLGA } from '../../../test/case-file.js';
+
+let intake: ActingIntake;
+beforeAll(async () => {
+  intake = await ActingIntake.start();
+});
+afterAll(() => intake.stop());
+beforeEach(() => becomes(intake.acts, OLGA));
+
+test('tells who did what, when and what it changed, retractions both ways; each reader sees what is theirs to see', async () => {
+  const file = await intake.given({ level: 'high' });
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  await intake.act('sara.senior', file, 'second-approval', { reasons: 'I read the file for myself and agree.' });
+  const { body: objection } = await intake.act('mona.monitor', file, 'objections', { grounds: 'Threats that the file does not hold.' }, {});
+  const ownActOf = async (user: DemoUserName) => (await intake.get(user, `/api/returns/${file.caseRef}`)).body.objections[0].ownActId;
+  expect([await ownActOf('mona.monitor'), await ownActOf('selim.senior')]).toEqual([objection.actId, null]);
+  await intake.act(
+    'mona.monitor',
+    file,
+    'retraction',
+    { actId: objection.actId, reason: 'wrong-case', explanation: 'Another case was meant.' },
+    {},
+  );
+
+  const own = (await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`)).body.entries;
+  const of = (kind: string) => own.find((entry: { kind: string }) => entry.kind === kind);
+  expect(of('approve')).toMatchObject({
+    whose: 'officer',
+    organisation: 'authority-north',
+    channel: 'account',
+    reasons: APPROVE.reasons,
+    changed: { decision: { step: 'first', outcome: 'approve', revision: 1 } },
+  });
+  expect(of('approve').recordedBy).toMatch(/\|olga\.officer$/);
+  expect(of('second-approve')).toMatchObject({ whose: 'senior-officer', changed: { approval: 'decided' } });
+  expect(of('review-completed')).toMatchObject({ source: 'review', whose: 'country-risk', changed: { level: 'high' } });
+  expect(of('support-confirmed')).toMatchObject({ source: 'support' });
+  expect(of('approval-suspended').changed.causes).toContain('G-07');
+  expect(of('object')).toMatchObject({ retractedBy: of('retract').id, recordedBy: null });
+  expect(of('retract')).toMatchObject({ retracts: objection.actId });
+  expect(of('submit').changed).toMatchObject({ revision: 1 });
+
+  const retractable = async (user: DemoUserName) => (await intake.get(user, `/api/returns/${file.caseRef}/timeline`)).body.retractable;
+  expect([await retractable('olga.officer'), await retractable('mona.monitor')]).toEqual([[], []]);
+  expect((await retractable('selim.senior')).sort()).toEqual([of('approve').id, of('second-approve').id].sort());
+
+  const monitors = (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).body.entries;
+  const approve = monitors.find((entry: { kind: string }) => entry.kind === 'approve');
+  expect(approve).toMatchObject({ recordedBy: null, reasons: APPROVE.reasons });
+  expect((await intake.get('oskar.officer', `/api/returns/${file.caseRef}/timeline`)).status).toBe(404);
+  expect((await intake.get('otto.operator', `/api/returns/${file.caseRef}/timeline`)).status).toBe(403);
+});
+
+test('an act that is recorded late is told with both its times and its document', async () => {
+  const file = await intake.given();
+  const now = Date.now();
+  const late = { happenedAt: new Date(now - 3_600_000).toISOString(), document: 'Note of the call, file 7' };
+  const { body: look } = await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'fails', ...late });
+  expect(look).toMatchObject({ actId: expect.any(String) });
+  const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`);
+  const entry = body.entries.find(({ id }: { id: string }) => id === look.actId);
+  expect({ happenedAt: new Date(entry.happenedAt).toISOString(), document: entry.document }).toEqual(late);
+  expect(Date.parse(entry.recordedAt)).toBeGreaterThanOrEqual(now);
+});
+
+test('pages never skip nor repeat, and a cursor of something else is refused', async () => {
+  const file = await intake.given();
+  for (const reasons of ['one', 'two', 'three']) await intake.act('mona.monitor', file, 'stop', { reasons }, {});
+  const all = (await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=200`)).body.entries.map(
+    ({ id }: { id: string }) => id,
+  );
+  const paged: string[] = [];
+  for (let path: string | null = `/api/returns/${file.caseRef}/timeline?limit=1`; path !== null;) {
+    const { body } = await intake.get('olga.officer', path);
+    paged.push(...body.entries.map(({ id }: { id: string }) => id));
+    path = body.next === null ? null : `/api/returns/${file.caseRef}/timeline?limit=1&cursor=${body.next}`;
+  }
+  expect(paged).toEqual(all);
+  const latest = await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=2&newestFirst=true`);
+  const before = await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?newestFirst=true&cursor=${latest.body.next}`);
+  const backwards = [...latest.body.entries, ...before.body.entries].map(({ id }: { id: string }) => id);
+  expect(backwards).toEqual([...all].reverse());
+  const bad = ['nonsense', Buffer.from('[1,2]').toString('base64url'), Buffer.from(`["2026-01-01'; DROP", "x"]`).toString('base64url')];
+  const impossible = [
+    ...['2026-02-30T00:00:00', '2026-13-01T00:00:00', '2026-02-01T25:00:00', '0000-01-01T00:00:00'].map((at) => [
+      `${at}.000000Z`,
+      file.caseRef,
+    ]),
+    ['2026-02-01T00:00:00.000000Z', '-'.repeat(36)],
+  ];
+  for (const cursor of [...bad, ...impossible.map(encodeCursor)]) {
+    expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?cursor=${cursor}`)).status).toBe(400);
+  }
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=0`)).status).toBe(422);
+});

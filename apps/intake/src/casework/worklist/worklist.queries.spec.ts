@@ -1,0 +1,29 @@
+import type { Tx } from '@safeguard/persistence';
+import { pagesReadBy, testDatabase } from '@safeguard/testing';
+import type { TestDatabase } from '@safeguard/testing';
+import { Connections } from '../../../test/case-file.js';
+import { SCHEMA } from '../../database/index.js';
+import { countStates } from './worklist.queries.js';
+
+let database: TestDatabase;
+let connections: Connections;
+beforeAll(async () => {
+  database = await testDatabase('intake', SCHEMA);
+  connections = new Connections(database);
+});
+afterAll(async () => {
+  await connections.close();
+  await database.drop();
+});
+
+test('states that nobody is in cost nothing to count, also when all returns are in one other', async () => {
+  const outside = await connections.open('super');
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at)
+    SELECT lpad(to_hex(n), 32, '0')::uuid, gen_random_uuid(), 'authority-north', 1, 'blocked', 'blocked', now(), now(), now(), now()
+      FROM generate_series(1, 10000) n;
+    ANALYZE planned_return`);
+  const officer = await connections.open('intake_acts');
+  const tx = { query: async (sql: string, values: unknown[]) => (await officer.query(sql, values)).rows } as unknown as Tx;
+  expect(await pagesReadBy(officer, () => countStates(tx, 'authority-north', {}))).toBeLessThan(1_500);
+});

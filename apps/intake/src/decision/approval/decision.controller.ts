@@ -1,0 +1,91 @@
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
+import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
+import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
+import { DecisionAnswerDto, ReconfirmationResultsDto } from './decision-answer.dto.js';
+import { DecisionDto, ReconfirmationDto, ReconfirmationsDto, SecondApprovalDto } from './decision.dto.js';
+import { DecisionService } from './decision.service.js';
+import { ReconfirmationService } from './reconfirmation.service.js';
+
+const SIGNING = [
+  'not-found',
+  'not-cleared',
+  'not-decidable',
+  'not-entitled',
+  'separation-of-duties',
+  'standing-unknown',
+  'revision-changed',
+] as const;
+
+@ApiTags('decisions')
+@Controller('api/returns')
+export class DecisionController {
+  constructor(
+    private readonly decisions: DecisionService,
+    private readonly reconfirmations: ReconfirmationService,
+  ) {}
+
+  /** Approves or refuses the revision named in `If-Match`. An approval that needs four eyes waits for the second signature. */
+  @Post(':caseRef/decision')
+  @HttpCode(200)
+  @Allows('return.decide')
+  @Idempotent()
+  @ApiOkResponse({ type: DecisionAnswerDto })
+  @ApiProblems(...SIGNING, 'already-approved', 'second-approval-pending', 'invalid-fields')
+  decide(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() dto: DecisionDto,
+  ): Promise<DecisionAnswerDto> {
+    return dto.outcome === 'approve'
+      ? this.decisions.approve(caller, caseRef, revision, dto)
+      : this.decisions.refuse(caller, caseRef, revision, dto);
+  }
+
+  /** The second, different, senior signature; within three working days of the first (T-06). */
+  @Post(':caseRef/second-approval')
+  @HttpCode(200)
+  @Allows('return.second-approve')
+  @Idempotent()
+  @ApiOkResponse({ type: DecisionAnswerDto })
+  @ApiProblems(...SIGNING, 'no-first-approval', 'first-approval-lapsed')
+  secondApprove(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() dto: SecondApprovalDto,
+  ): Promise<DecisionAnswerDto> {
+    return this.decisions.secondApprove(caller, caseRef, revision, dto);
+  }
+
+  /** Says, with reasons, that the decision of a suspended approval still holds. */
+  @Post(':caseRef/reconfirmation')
+  @HttpCode(200)
+  @Allows('return.reconfirm')
+  @Idempotent()
+  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiProblems(...SIGNING, 'not-suspended')
+  reconfirm(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() dto: ReconfirmationDto,
+  ): Promise<ActAnswerDto> {
+    return this.reconfirmations.reconfirm(caller, caseRef, revision, dto);
+  }
+
+  /** Several returns suspended by one cause; each is judged by itself and answered in the list. */
+  @Post('reconfirmations')
+  @HttpCode(200)
+  @Allows('return.reconfirm')
+  @Idempotent()
+  @ApiOkResponse({ type: ReconfirmationResultsDto })
+  @ApiProblems('invalid-fields')
+  reconfirmMany(@CurrentCaller() caller: Caller, @Body() dto: ReconfirmationsDto): Promise<ReconfirmationResultsDto> {
+    return this.reconfirmations.reconfirmMany(caller, dto);
+  }
+}

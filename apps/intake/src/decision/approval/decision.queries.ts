@@ -1,0 +1,149 @@
+import type { AnswerKey, Tx } from '@safeguard/persistence';
+import { SAID_NO } from '../../case/act/failed-check-sql.js';
+import type { TurnAbout } from '../../case/state/whose-turn.js';
+import type { SigningStep } from '../../case/approval-rules/required-signatures.js';
+
+/** Number of the next attempt to decide on this revision: retracted ones count, a signature is never overwritten. */
+export async function nextAttempt(tx: Tx, returnId: string, revision: number): Promise<number> {
+  const rows = await tx.query<{ attempt: number }[]>(
+    'SELECT coalesce(max(attempt), 0) + 1 AS attempt FROM decision WHERE return_id = $1 AND revision = $2',
+    [returnId, revision],
+  );
+  return rows[0]?.attempt ?? 1;
+}
+
+/** Accounts that issued evidence of this kind which still stands: separation of duties reads it (domain reference 2). */
+export async function issuersOf(tx: Tx, returnId: string, kind: 'EV-01' | 'EV-34'): Promise<string[]> {
+  const rows = await tx.query<{ issuer_user: string }[]>(
+    `SELECT DISTINCT e.issuer_user FROM evidence e
+      WHERE e.return_id = $1 AND e.kind = $2 AND e.issuer_user IS NOT NULL
+        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`,
+    [returnId, kind],
+  );
+  return rows.map((row) => row.issuer_user);
+}
+
+/** Accounts that put an objection to this return aside, in whole or in part. */
+export async function resolversOf(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ resolved_by: string }[]>(
+    "SELECT DISTINCT resolved_by FROM objection_resolution WHERE return_id = $1 AND outcome <> 'upheld'",
+    [returnId],
+  );
+  return rows.map((row) => row.resolved_by);
+}
+
+/**
+ * Accounts that let this return go on: ended a stop or a suspension that held it, reviewed earlier files, lifted a safeguard of the
+ * current revision, or took back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
+ */
+export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ freed_by: string }[]>(
+    `SELECT e.ended_by AS freed_by FROM stop_end e WHERE e.return_id = $1
+     UNION SELECT a.recorded_by FROM act a WHERE a.return_id = $1 AND a.kind = 'review-earlier-files'
+     UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
+      WHERE t.return_id = $1 AND e.outcome = 'adverse'
+     UNION SELECT a.recorded_by FROM act a JOIN act x ON x.return_id = a.return_id AND x.act_id = a.retracts
+      WHERE a.return_id = $1 AND ${SAID_NO}
+     UNION SELECT l.signed_by FROM lift l JOIN planned_return p USING (return_id, revision)
+      WHERE l.return_id = $1 AND NOT EXISTS (SELECT FROM act a WHERE a.return_id = l.return_id AND a.retracts = l.act_id)
+     UNION SELECT e.ended_by FROM planned_return p JOIN return_revision v USING (return_id, revision)
+       JOIN suspension_order o ON (o.organisation IS NULL OR o.organisation = p.organisation) AND (o.country IS NULL OR o.country = v.destination_country)
+       JOIN suspension_order_end e ON e.suspension_order_id = o.suspension_order_id AND e.ended_at >= p.submitted_at
+      WHERE p.return_id = $1
+     UNION SELECT a.recorded_by FROM decision d JOIN act a ON a.return_id = d.return_id AND a.recorded_by <> d.decided_by
+        AND (a.retracts = d.act_id OR a.act_id = (SELECT v.act_id FROM return_revision v WHERE v.return_id = d.return_id AND v.revision = refused_through(d.return_id, d.revision) + 1))
+      WHERE d.return_id = $1 AND d.outcome = 'refuse'`,
+    [returnId],
+  );
+  return rows.map((row) => row.freed_by);
+}
+
+const TURNS_OF_STEPS = { first: 'decision', second: 'second-signature', reconfirmation: 'reconfirmation' } as const satisfies Record<
+  SigningStep,
+  TurnAbout
+>;
+
+/** Whether whoever is behind this account stood on another side of the return: as the guard of the database judges it, who knows deputies and second accounts. */
+export async function isOnOtherSide(tx: Tx, returnId: string, step: SigningStep, userId: string): Promise<boolean> {
+  const rows = await tx.query<{ barred: readonly string[] }[]>('SELECT barred_from($1, $2, ARRAY[$3::text]) AS barred', [
+    TURNS_OF_STEPS[step],
+    returnId,
+    userId,
+  ]);
+  return rows[0]?.barred.length !== 0;
+}
+
+/** What was answered for one return of a request of many, if an earlier try of the same request got that far. */
+export async function answeredItem<T>(tx: Tx, item: AnswerKey): Promise<T | undefined> {
+  const rows = await tx.query<{ answer: T }[]>(
+    'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest = ANY ($4)',
+    [item.organisation, item.userId, item.key, item.knownAs],
+  );
+  return rows[0]?.answer;
+}
+
+/** When a consent to this return last ended, in whatever words it was recorded; null: never. */
+export async function consentWithdrawnAt(tx: Tx, returnId: string): Promise<Date | null> {
+  const rows = await tx.query<{ at: Date | null }[]>('SELECT consent_withdrawn_at($1) AS at', [returnId]);
+  return rows[0]?.at ?? null;
+}
+
+/** Whether somebody who travels no longer agrees, and no consent of a later day speaks for that person. */
+export async function isConsentMissing(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<{ missing: boolean }[]>('SELECT is_consent_missing($1) AS missing', [returnId]);
+  return rows[0]?.missing ?? true;
+}
+
+export interface Signature {
+  readonly actId: string;
+  readonly signedBy: string;
+  readonly sealed: Buffer | null;
+}
+
+/** The first signature of an attempt, its own words sealed. */
+export async function firstSignature(tx: Tx, returnId: string, revision: number, attempt: number): Promise<Signature | undefined> {
+  const rows = await tx.query<Signature[]>(
+    `SELECT d.act_id AS "actId", d.decided_by AS "signedBy", a.sealed FROM decision d JOIN act a ON a.act_id = d.act_id
+      WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3 AND d.step = 'first'`,
+    [returnId, revision, attempt],
+  );
+  return rows[0];
+}
+
+interface Refusal {
+  readonly actId: string;
+  readonly sealed: Buffer | null;
+  readonly refusedAt: Date;
+  readonly retracted: boolean;
+}
+
+/** Refusals of this return, oldest first. One that was taken back comes without its words: they may be about somebody else. */
+export function refusalsOf(tx: Tx, returnId: string): Promise<Refusal[]> {
+  return tx.query<Refusal[]>(
+    `SELECT d.act_id AS "actId", CASE WHEN x.act_id IS NULL THEN a.sealed END AS sealed, d.decided_at AS "refusedAt",
+            x.act_id IS NOT NULL AS retracted
+       FROM decision d JOIN act a ON a.act_id = d.act_id LEFT JOIN act x ON x.return_id = $1 AND x.retracts = d.act_id
+      WHERE d.return_id = $1 AND d.outcome = 'refuse' ORDER BY d.revision, d.attempt`,
+    [returnId],
+  );
+}
+
+export interface OpenQuestion {
+  readonly actId: string;
+  readonly sealed: Buffer | null;
+  readonly askedAt: Date;
+  readonly askedBy: string;
+}
+
+/** The question with which a proposal was last sent back, until a later one answers it; null: none, or it was answered. */
+export async function openQuestion(tx: Tx, returnId: string): Promise<OpenQuestion | null> {
+  const rows = await tx.query<OpenQuestion[]>(
+    `SELECT q.act_id AS "actId", q.sealed, q.recorded_at AS "askedAt", q.recorded_by AS "askedBy" FROM act q
+      WHERE q.return_id = $1 AND q.kind = 'retract' AND q.payload ->> 'reason' = 'question'
+        AND NOT EXISTS (SELECT FROM decision d JOIN act a ON a.act_id = d.act_id
+                         WHERE d.return_id = q.return_id AND a.recorded_at > q.recorded_at AND d.answers @> '[{"code": "question"}]')
+      ORDER BY q.recorded_at DESC LIMIT 1`,
+    [returnId],
+  );
+  return rows[0] ?? null;
+}

@@ -1,0 +1,47 @@
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
+import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
+import { StopDto, StopEndDto } from './stop.dto.js';
+import { StopService } from './stop.service.js';
+
+export class StopAnswerDto extends ActAnswerDto {
+  @ApiProperty({ format: 'uuid' }) stopId!: string;
+  /** The stop holds, but its reasons could not be kept: tell them to the authority in another way. */
+  @ApiProperty() wordsLost!: boolean;
+}
+
+@ApiTags('stops')
+@Controller('api/returns/:caseRef/stop')
+export class StopController {
+  constructor(private readonly stops: StopService) {}
+
+  /** Halts the return at once. */
+  @Post()
+  @Allows('return.stop')
+  @Idempotent()
+  @ApiCreatedResponse({ type: StopAnswerDto })
+  @ApiProblems('not-found', 'nothing-to-stop', 'invalid-fields')
+  stop(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: StopDto): Promise<StopAnswerDto> {
+    return this.stops.stop(caller, caseRef, dto);
+  }
+
+  /** Ends every stop that stands, by a senior officer's reasons. */
+  @Post('end')
+  @HttpCode(200)
+  @Allows('return.stop-end')
+  @Idempotent()
+  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiProblems('not-found', 'nothing-stopped', 'several-stops', 'separation-of-duties', 'revision-changed', 'invalid-fields')
+  end(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() dto: StopEndDto,
+  ): Promise<ActAnswerDto> {
+    return this.stops.end(caller, caseRef, revision, dto);
+  }
+}

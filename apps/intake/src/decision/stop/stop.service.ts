@@ -1,0 +1,107 @@
+import { Injectable } from '@nestjs/common';
+import type { Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
+import { newId, Problem } from '@safeguard/platform';
+import { ActService } from '../../case/act/act.service.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import type { CaseAnswer } from '../../case/act/case-act.service.js';
+import { cleared, raised } from '../../case/act/alert-messages.js';
+import { refuseOwnHalt } from '../../case/approval-rules/own-decision.service.js';
+import { haltedOnTheWay } from '../../registration/revision/case-alerts.js';
+import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { StopDto, StopEndDto } from './stop.dto.js';
+import { standingStops } from '../../case/state/active-stops.service.js';
+
+const missing = (standing: CaseStanding, stopId: string, at: Date): object =>
+  raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
+
+/** A stop halts a return at once, whoever of those entitled asks for it; only a senior officer's reasons end it (G-08). */
+@Injectable()
+export class StopService {
+  constructor(
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
+  ) {}
+
+  /** No revision and no state asked, as long as the file is open: who stops a boarding has no time to read again. */
+  stop(
+    caller: Caller,
+    caseRef: string,
+    dto: StopDto,
+  ): Promise<{ readonly stopId: string; readonly actId: string; readonly wordsLost: boolean } & CaseAnswer> {
+    const cause = dto.cause ?? 'stop';
+    // That she is missing halts her family too, and several of them may be reported at once.
+    const wholeParty = cause === 'person-missing';
+    return this.cases.perform(caller, { caseRef, right: 'return.stop', wholeParty }, async (tx, standing, now) => {
+      const recorded = await this.acts.record(tx, standing, {
+        kind: 'stop',
+        caller,
+        right: 'return.stop',
+        details: dto,
+        reasons: dto.reasons,
+        urgent: true,
+        payload: { cause },
+      });
+      const stopId = newId();
+      await this.acts.effect(tx, standing, recorded, 'stop', {
+        stop_id: stopId,
+        stopped_by: caller.userId,
+        stopped_role: recorded.role,
+        cause,
+        stopped_at: recorded.happenedAt,
+      });
+      return {
+        result: { stopId, actId: recorded.actId, wordsLost: recorded.wordsLost },
+        // Officers get no AL-20, lest it be taken for absconding; that a journey of theirs is stopped they hear as of any stop.
+        alerts: [...(cause === 'person-missing' ? [missing(standing, stopId, now)] : []), ...haltedOnTheWay(standing, ['G-08'], now)],
+      };
+    });
+  }
+
+  /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where a stop finds her on the way. */
+  async standingAgain(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
+    const stops = await standingStops(tx, standing.returnId);
+    const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
+    return [...searches, ...(stops.length > 0 ? haltedOnTheWay(standing, ['G-08'], at) : [])];
+  }
+
+  /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
+  end(caller: Caller, caseRef: string, revision: number, dto: StopEndDto): Promise<{ readonly actId: string } & CaseAnswer> {
+    return this.cases.perform(
+      caller,
+      { caseRef, revision, readMarks: dto.readMarks, right: 'return.stop-end' },
+      async (tx, standing, now) => {
+        const stops = await standingStops(tx, standing.returnId);
+        if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'No stop stands.');
+        const stoppedBy = stops.map((stop) => stop.stoppedBy);
+        await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);
+        const stopIds = stops.map(({ stopId }) => stopId);
+        // A stop raises no revision: one that came while the reasons were written would end unread.
+        if ((stops.length > 1 || dto.stopIds !== undefined) && !stopIds.every((stopId) => dto.stopIds?.includes(stopId) === true))
+          throw new Problem('several-stops', 409, 'Read every stop that stands, and name them all in stopIds.', { stopIds });
+        const recorded = await this.acts.record(tx, standing, {
+          kind: 'end-stop',
+          caller,
+          right: 'return.stop-end',
+          reasons: dto.reasons,
+          payload: { stops: stopIds },
+        });
+        for (const { stopId } of stops) {
+          await this.acts.effect(tx, standing, recorded, 'stop_end', {
+            stop_end_id: newId(),
+            stop_id: stopId,
+            ended_by: caller.userId,
+            ended_role: recorded.role,
+            ended_at: recorded.recordedAt,
+          });
+        }
+        const found = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => stopId);
+        // Without a subject: as it was raised before each stop had an alert of its own.
+        return {
+          result: { actId: recorded.actId },
+          alerts: [undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)),
+        };
+      },
+    );
+  }
+}

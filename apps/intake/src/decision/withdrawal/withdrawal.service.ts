@@ -1,0 +1,47 @@
+import { Injectable } from '@nestjs/common';
+import { messageOf, ReturnWithdrawn } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { newId } from '@safeguard/platform';
+import { ActService } from '../../case/act/act.service.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import type { CaseAnswer } from '../../case/act/case-act.service.js';
+import { notFound } from '../../case/act/roles-on-case.service.js';
+import { handoverOver } from '../../case/disclosure/deletion-notices.service.js';
+import type { WithdrawalDto } from './withdrawal.dto.js';
+
+/** The authority or the person ends the plan before departure. Withdrawn consent alone is a fact, not this (domain reference 3.1 row 2). */
+@Injectable()
+export class WithdrawalService {
+  constructor(
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
+  ) {}
+
+  withdraw(caller: Caller, caseRef: string, revision: number, dto: WithdrawalDto): Promise<{ readonly actId: string } & CaseAnswer> {
+    return this.cases.perform(caller, { caseRef, revision, right: 'return.withdraw' }, async (tx, standing, now) => {
+      if (dto.by === 'authority' && standing.organisation !== caller.organisation) throw notFound();
+      const recorded = await this.acts.record(tx, standing, {
+        kind: 'withdraw',
+        caller,
+        right: 'return.withdraw',
+        details: dto,
+        // Whoever records it, the person's withdrawal is the person's.
+        ...(dto.by === 'person' ? { whose: 'person' } : {}),
+        reasons: dto.reasons,
+        payload: { by: dto.by },
+      });
+      await this.acts.effect(tx, standing, recorded, 'withdrawal', {
+        withdrawal_id: newId(),
+        by: dto.by,
+        withdrawn_at: recorded.happenedAt,
+        recorded_at: recorded.recordedAt,
+      });
+      const { by } = dto;
+      return {
+        result: { actId: recorded.actId },
+        announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnWithdrawn, { ...about, by }) }],
+        alerts: await handoverOver(tx, standing, now),
+      };
+    });
+  }
+}

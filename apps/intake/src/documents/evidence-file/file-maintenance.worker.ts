@@ -1,0 +1,17 @@
+import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
+import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { FileUpkeep } from './file-maintenance.service.js';
+
+const EVERY_MS = 60_000;
+
+@Injectable()
+export class FileUpkeepWorker extends DueTasks {
+  constructor(upkeep: FileUpkeep) {
+    super(EVERY_MS, [
+      { name: 'abandoned files', run: () => upkeep.removeAbandoned() },
+      { name: 'erased files', run: atMostEvery(HOUR_MS, () => upkeep.removeErased()) },
+      { name: 'incoming folder', run: atMostEvery(HOUR_MS, () => upkeep.sweepIncoming()) },
+    ]);
+  }
+}

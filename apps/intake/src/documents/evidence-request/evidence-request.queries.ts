@@ -1,0 +1,163 @@
+import type { Facts } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { consentFacts } from '../../person/consent-facts.js';
+import { sameCountry } from '../../registration/consent/same-country-sql.js';
+import { consentToAsk } from './linked-kind.js';
+import type { EvidenceRequest, LinkedRequest, LinkTimes } from './request-status.js';
+
+const REQUEST = `
+  SELECT r.evidence_request_id AS "requestId", r.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation AS authority, r.kinds,
+         r.issuer_role AS "issuerRole", r.language, r.sealed, r.asked_at AS "askedAt", r.due_on::text AS "dueOn", r.link_number AS "linkNumber",
+         r.link_expires_at AS "linkExpiresAt", r.answered_at AS "answeredAt", r.evidence_ids AS "evidenceIds", r.ended_at AS "endedAt",
+         r.partner_out AS "partnerOut", r.shown_out AS "shownOut", p.state IN ('closed', 'withdrawn') AS "isCaseOver",
+         (SELECT a.organisation FROM act a WHERE a.act_id = r.act_id) AS "askingAuthority"
+    FROM evidence_request r JOIN planned_return p USING (return_id)`;
+
+export interface NewRequest {
+  readonly requestId: string;
+  readonly returnId: string;
+  readonly kinds: readonly string[];
+  readonly issuerRole: string;
+  readonly language: string;
+  readonly sealed: Buffer;
+  readonly askedBy: string;
+  readonly askedAt: Date;
+  readonly dueOn: string;
+  readonly linkExpiresAt: Date;
+  readonly actId: string;
+  readonly letterId: string;
+}
+
+export async function insertRequest(tx: Tx, row: NewRequest): Promise<void> {
+  await tx.query(
+    `INSERT INTO evidence_request (evidence_request_id, return_id, kinds, issuer_role, language, sealed, asked_by, asked_at, due_on, link_expires_at, act_id,
+       letter_id)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)`,
+    [
+      ...[row.requestId, row.returnId, row.kinds, row.issuerRole, row.language, row.sealed],
+      ...[row.askedBy, row.askedAt, row.dueOn, row.linkExpiresAt, row.actId, row.letterId],
+    ],
+  );
+}
+
+/** Newest first. */
+export function requestsOfCase(tx: Tx, returnId: string, limit: number): Promise<EvidenceRequest[]> {
+  return tx.query<EvidenceRequest[]>(`${REQUEST} WHERE r.return_id = $1 ORDER BY r.evidence_request_id DESC LIMIT $2`, [returnId, limit]);
+}
+
+export async function findRequest(tx: Tx, requestId: string): Promise<EvidenceRequest | undefined> {
+  return (await tx.query<EvidenceRequest[]>(`${REQUEST} WHERE r.evidence_request_id = $1`, [requestId]))[0];
+}
+
+export async function countPersons(tx: Tx, returnId: string, personRefs: readonly string[]): Promise<number> {
+  const rows = await tx.query<{ count: number }[]>(
+    'SELECT count(*)::int AS count FROM person WHERE return_id = $1 AND person_ref = ANY ($2)',
+    [returnId, personRefs],
+  );
+  return rows[0]?.count ?? 0;
+}
+
+export async function currentFacts(tx: Tx, returnId: string): Promise<Facts> {
+  const rows = await tx.query<{ facts: Facts }[]>(
+    'SELECT v.facts FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1',
+    [returnId],
+  );
+  return rows[0]?.facts ?? {};
+}
+
+/** Of review `r` and revision `v`: she left cleared, and since then nothing has happened to SG-20 but that its papers ended. */
+const ONLY_PAPERS_ENDED = `r.safeguards -> 'open' @> '[{"code": "SG-20", "standing": "unanswered"}]' AND EXISTS (
+  SELECT FROM cleared_review($1) c JOIN return_revision was USING (return_id, revision)
+   WHERE was.return_id = $1 AND was.facts -> 'asylumStatus' = v.facts -> 'asylumStatus' AND was.destination_country = v.destination_country
+     AND v.facts ->> 'asylumStatus' <> 'protected' AND NOT is_disputed_since($1, c.revision, '{EV-09,EV-11}'))`;
+
+/** By the facts, which are ahead of the review, or by the newest review, which knows whether a paper bears them out. */
+async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<{ open: boolean }[]>(
+    `SELECT CASE coalesce(v.facts ->> 'asylumStatus', 'unknown') WHEN 'none' THEN false WHEN 'refused-final' THEN false
+              WHEN 'protected' THEN NOT v.own_wish ELSE NOT v.facts @> '{"responsibleStateTransfer": "yes"}' END
+            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' AND NOT (${ONLY_PAPERS_ENDED}) FROM risk_review r
+                 WHERE r.return_id = $1 ORDER BY r.revision DESC, r.version DESC LIMIT 1) IS TRUE AS open
+       FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1`,
+    [returnId],
+  );
+  return rows[0]?.open !== false;
+}
+
+type Asked = Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { readonly askedAt?: Date };
+type Named = readonly { readonly personRef: string }[];
+
+/** Of person `n` and consent `$2`, on which the last word was `said`. */
+const STANDS = 'consent_stands(n.return_id, n.person_ref, $2)';
+const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND no_since_yes_at(n.person_ref, $2) IS NULL
+  AND NOT is_refused_elsewhere(n.return_id, n.person_ref, $2)
+  AND NOT EXISTS (SELECT FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2 AND k.at = said.at AND NOT k.given)`;
+
+/**
+ * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
+ * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
+ * A yes to the authorities of one State is none to those of another. `askedAt`: of a request that was made already.
+ */
+export const obstacleToAsking = (tx: Tx, asked: Asked, named: Named) => obstacleUnless(STANDS, tx, asked, named);
+
+/** Why not even a danger is heard of somebody who was asked. A yes that has fallen for want of a guardian is nobody's no. */
+export const obstacleToHearing = (tx: Tx, asked: Asked, named: Named) =>
+  obstacleUnless(`${STANDS} OR ${AWAITS_GUARDIAN}`, tx, asked, named);
+
+async function obstacleUnless(
+  agreed: string,
+  tx: Tx,
+  { returnId, issuerRole, kinds, askedAt }: Asked,
+  named: Named,
+): Promise<'SG-20' | 'CN-02' | 'CN-03' | null> {
+  const code = consentToAsk(issuerRole, kinds, named.length > 0);
+  if (code === null) return null;
+  if (code === 'CN-03' && (await isAsylumOpen(tx, returnId))) return 'SG-20';
+  const rows = await tx.query<{ stands: boolean | null }[]>(
+    `SELECT bool_and((${agreed}) AND NOT v.facts @> $4
+              AND ($2 <> 'CN-03' OR ${sameCountry('said.at', '$5')})) AS stands
+       FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
+      CROSS JOIN LATERAL (SELECT max(k.at) AS at FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2) said
+      WHERE n.return_id = $1 AND (n.role = 'principal' AND n.left_at IS NULL OR n.person_ref = ANY ($3))`,
+    [returnId, code, named.map(({ personRef }) => personRef), JSON.stringify(consentFacts(code, false)), askedAt ?? 'infinity'],
+  );
+  return rows[0]?.stands === true ? null : code;
+}
+
+/** The next link, in the next letter. */
+export async function renewLink(tx: Tx, requestId: string, letterId: string, expiresAt: Date): Promise<void> {
+  await tx.query(
+    'UPDATE evidence_request SET link_number = link_number + 1, letter_id = $2, link_expires_at = $3 WHERE evidence_request_id = $1',
+    [requestId, letterId, expiresAt],
+  );
+}
+
+export async function endRequest(tx: Tx, requestId: string, at: Date): Promise<void> {
+  await tx.query('UPDATE evidence_request SET ended_at = $2 WHERE evidence_request_id = $1', [requestId, at]);
+}
+
+export async function noteAnswer(tx: Tx, requestId: string, evidenceIds: readonly string[], at: Date): Promise<void> {
+  await tx.query('UPDATE evidence_request SET answered_at = $3, evidence_ids = $2 WHERE evidence_request_id = $1', [
+    requestId,
+    evidenceIds,
+    at,
+  ]);
+}
+
+/** Whose case a link is about and how its request stands; before there is anybody in whose name the row could be read. */
+export async function requestBehind(tx: Tx, requestId: string): Promise<(LinkTimes & { readonly authority: string }) | undefined> {
+  const rows = await tx.query<(LinkTimes & { readonly authority: string })[]>(
+    `SELECT authority, link_number AS "linkNumber", due_on AS "dueOn", link_expires_at AS "linkExpiresAt", answered_at AS "answeredAt",
+            ended_at AS "endedAt" FROM request_behind_link($1)`,
+    [requestId],
+  );
+  return rows[0];
+}
+
+/** The link that a letter holds; undefined where a newer letter took its place. */
+export async function linkOfLetter(tx: Tx, letterId: string): Promise<LinkedRequest | undefined> {
+  const rows = await tx.query<LinkedRequest[]>('SELECT request_id AS "requestId", link_number AS "linkNumber" FROM link_of_letter($1)', [
+    letterId,
+  ]);
+  return rows[0];
+}

@@ -1,0 +1,173 @@
+import { addDays, dayOf, EVIDENCE_ISSUERS, EvidenceLetterDue, messageOf } from '@safeguard/contracts';
+import { Injectable } from '@nestjs/common';
+import { Directories } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { ActService } from '../../case/act/act.service.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import type { Performed } from '../../case/act/case-act.service.js';
+import { CaseVaults } from '../evidence-file/case-vaults.service.js';
+import { base64 } from '../../vault/identity-vault/case-seal.js';
+import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import { madeForNow } from '../../registration/evidence/evidence-scope.js';
+import { AskedPartnerService } from './asked-partner.service.js';
+import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
+import {
+  countPersons,
+  currentFacts,
+  endRequest,
+  findRequest,
+  insertRequest,
+  obstacleToAsking,
+  renewLink,
+} from './evidence-request.queries.js';
+import { notIssuedBy } from './linked-kind.js';
+import { isHandedOver, linkEnd, statusOf } from './request-status.js';
+import type { EvidenceRequest } from './request-status.js';
+import { isForAnotherPlan } from './plan-mismatch.js';
+
+const MAX_DAYS_AHEAD = 90;
+const RIGHT = 'return.ask-evidence';
+
+/** Records asked of a physician, a lawyer, a prosecutor: by a link that lets them fill in exactly theirs. */
+@Injectable()
+export class EvidenceRequestService {
+  constructor(
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
+    private readonly vaults: CaseVaults,
+    private readonly outbox: Outbox,
+    private readonly directories: Directories,
+    private readonly partner: AskedPartnerService,
+  ) {}
+
+  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented`, `asylum-open` 409. */
+  async ask(caller: Caller, caseRef: string, dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
+    const ofPartner = await this.partner.refusal(caseRef, dto.partnerId ?? null);
+    const persons = dto.persons ?? []; // null where a form left it out
+    const refs = persons.map(({ personRef }) => personRef);
+    const refuse = async (tx: Tx, { returnId }: CaseStanding, now: Date): Promise<readonly string[]> => {
+      refuseImpossible(dto, dayOf(now));
+      this.refuseColleagues(dto.email);
+      if (ofPartner !== null) throw ofPartner;
+      await refuseStrangers(tx, returnId, persons);
+      await refuseTellingOrigin(tx, { returnId, issuerRole: dto.issuerRole, kinds: dto.kinds }, persons);
+      return refs;
+    };
+    const ask = async (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<AskedEvidenceDto>> => {
+      await refuse(tx, standing, now);
+      const { returnId } = standing;
+      const { kinds, issuerRole, language, dueOn, email, partnerId = null } = dto;
+      const requestId = newId();
+      const letterId = newId();
+      const payload = { requestId, kinds, issuerRole, dueOn };
+      const { actId } = await this.acts.record(tx, standing, { kind: 'ask-evidence', caller, right: RIGHT, payload });
+      const vault = await this.vaults.withPersons(tx, returnId, refs);
+      const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
+      const onFile = await this.cases.travellers(tx, standing);
+      const madeFor = madeForNow(await currentFacts(tx, returnId));
+      const plannedFor = standing.current?.window ?? null;
+      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, plannedFor, email, partnerId });
+      const linkExpiresAt = linkEnd(dueOn, now);
+      const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };
+      await insertRequest(tx, { ...asking, askedBy: caller.userId, askedAt: now });
+      await this.send(tx, letterId);
+      return { result: { requestId, expiresAt: linkExpiresAt.toISOString() } };
+    };
+    return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
+  }
+
+  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
+  remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
+    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, { current }) => {
+      if (isHandedOver(request)) throw new Problem('request-outdated', 409, 'This was asked by an authority that had the case before.');
+      const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
+      const asked = vault?.open(`request:${requestId}`, request.sealed);
+      const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
+      if (asked !== undefined && isForAnotherPlan(hoped, asked, await currentFacts(tx, request.returnId), current?.window ?? null))
+        throw new Problem('request-outdated', 409, 'This was asked for another destination, date, way or escort than is planned now.');
+      await refuseTellingOrigin(tx, request, asked?.persons ?? []);
+      const expiresAt = linkEnd(request.dueOn, now);
+      const letterId = newId();
+      await renewLink(tx, requestId, letterId, expiresAt);
+      await this.send(tx, letterId);
+      return { kind: 'remind-evidence', result: { requestId, expiresAt: expiresAt.toISOString() } };
+    });
+  }
+
+  /** Who works at an authority signs in, where separation of duties sees them, and is sent no link to sign by. */
+  private refuseColleagues(email: string): void {
+    if (!this.directories.have(email)) return;
+    const detail = 'must not be an address of an authority whose people sign in themselves';
+    throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
+  }
+
+  private async send(tx: Tx, letterId: string): Promise<void> {
+    await this.outbox.add(tx, [messageOf(EvidenceLetterDue, { letterId })]);
+  }
+
+  /** The record is not needed any more; its link does nothing from now on. */
+  async end(caller: Caller, caseRef: string, requestId: string): Promise<{ readonly requestId: string }> {
+    await this.onOpen(caller, caseRef, requestId, async (tx, _, now) => {
+      await endRequest(tx, requestId, now);
+      return { kind: 'end-evidence-request', result: { requestId } };
+    });
+    return { requestId };
+  }
+
+  /** An act on a request that nobody answered yet. `not-found` 404, `request-over` 409. */
+  private onOpen<T extends object>(
+    caller: Caller,
+    caseRef: string,
+    requestId: string,
+    work: (
+      tx: Tx,
+      request: EvidenceRequest,
+      now: Date,
+      standing: CaseStanding,
+    ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
+  ): Promise<T> {
+    return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
+      const request = await findRequest(tx, requestId);
+      if (request?.returnId !== standing.returnId) throw new Problem('not-found', 404, 'There is no such request on this case.');
+      if (request.answeredAt !== null || request.endedAt !== null) {
+        throw new Problem('request-over', 409, 'This request was answered or ended.', { state: statusOf(request, now) });
+      }
+      const { kind, result } = await work(tx, request, now, standing);
+      await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
+      return { result };
+    });
+  }
+}
+
+function refuseImpossible({ kinds, issuerRole, partnerId, dueOn }: AskEvidenceDto, today: string): void {
+  const foreign = notIssuedBy(issuerRole, kinds).map((kind) => ({
+    pointer: '#/issuerRole',
+    rule: 'evidence-issuerRole',
+    detail: `must be ${EVIDENCE_ISSUERS[kind].join(' or ')} for ${kind}`,
+  }));
+  if (typeof partnerId === 'string' && issuerRole !== 'partner')
+    foreign.push({ pointer: '#/partnerId', rule: 'evidence-partnerId', detail: 'belongs to the issuerRole partner only' });
+  const isInTime = dueOn >= today && dueOn <= addDays(today, MAX_DAYS_AHEAD);
+  const late = { pointer: '#/dueOn', rule: 'due-day', detail: `must be today or one of the next ${String(MAX_DAYS_AHEAD)} days` };
+  const errors = isInTime ? foreign : [...foreign, late];
+  if (errors.length > 0) throw new FieldProblems(errors);
+}
+
+async function refuseStrangers(tx: Tx, returnId: string, persons: readonly ConcernedPersonDto[]): Promise<void> {
+  const refs = persons.map(({ personRef }) => personRef);
+  if (refs.length === 0 || (await countPersons(tx, returnId, refs)) === refs.length) return;
+  throw new FieldProblems([{ pointer: '#/persons', rule: 'person-known', detail: 'must be persons of this return' }]);
+}
+
+async function refuseTellingOrigin(...asking: Parameters<typeof obstacleToAsking>): Promise<void> {
+  const obstacle = await obstacleToAsking(...asking);
+  if (obstacle === null) return;
+  if (obstacle === 'SG-20')
+    throw new Problem('asylum-open', 409, 'No authority in the country of origin is asked while the question of asylum is open (SG-20).');
+  throw new Problem('origin-not-consented', 409, 'Nobody in the country of origin is asked about a person without their consent.', {
+    consent: obstacle,
+  });
+}

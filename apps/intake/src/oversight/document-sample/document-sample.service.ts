@@ -1,0 +1,110 @@
+import { Injectable } from '@nestjs/common';
+import { addDaysTo } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, Problem } from '@safeguard/platform';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type { DrawDto } from './document-sample.dto.js';
+import {
+  closedMonths,
+  documentSigns,
+  drawnRecords,
+  findDraw,
+  findMonth,
+  insertDraw,
+  insertMonth,
+  isMonthClosed,
+  monthPage,
+  populationOf,
+} from './document-sample.queries.js';
+import type { ClosedMonth, DocumentSign, Draw, DrawnRecord } from './document-sample.queries.js';
+import { commitmentTo, monthToClose, seedOf } from './sample-seed.js';
+
+const MONTHS_SHOWN = 24;
+const PAGE = 5_000;
+const RECENT_DAYS = 30;
+
+export interface DrawnSample extends ClosedMonth, Draw {
+  /** Told with the draw, so that seed and commitment can be checked. */
+  readonly secret: string;
+  readonly records: readonly DrawnRecord[];
+}
+
+/** A monthly sample of evidence that nobody chose, and signs that records were made to tick a box. */
+@Injectable()
+export class DocumentSampleService {
+  constructor(
+    private readonly transactions: Transactions,
+    @InjectTransactions('worker') private readonly worker: Transactions,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Fixes the list of the month that is over and publishes it with a commitment to the secret, in the audit log too. Returns how many. */
+  closeMonth(): Promise<number> {
+    return this.worker.run(SYSTEM, async (tx) => {
+      const now = this.clock.now();
+      const month = monthToClose(now);
+      if (await isMonthClosed(tx, month)) return 0;
+      const { population, digest: populationDigest } = await populationOf(tx, month);
+      const closed = { month, population, populationDigest, commitment: commitmentTo(this.secretOf(month)) };
+      if (!(await insertMonth(tx, closed, now))) return 0;
+      await recordAudit(tx, { action: 'document-sample.close', caller: SYSTEM, subject: month, detail: { ...closed } }, now);
+      return 1;
+    });
+  }
+
+  months(caller: Caller): Promise<(ClosedMonth & { readonly draw: Draw | null })[]> {
+    return this.transactions.run(caller, (tx) => closedMonths(tx, caller.organisation, MONTHS_SHOWN));
+  }
+
+  /** Once a month for each monitor. `already-drawn` 409: a second draw would be a choice. */
+  draw(caller: Caller, month: string, { nonce, size }: DrawDto): Promise<DrawnSample> {
+    return this.transactions.answer(caller, async (tx) => {
+      const closed = await this.closed(tx, month);
+      const drawnAt = this.clock.now();
+      const draw = { nonce, size, drawnAt, seed: seedOf(this.secretOf(closed.month), nonce, closed.populationDigest) };
+      if (!(await insertDraw(tx, closed.month, caller, draw))) {
+        throw new Problem('already-drawn', 409, 'Your organisation has drawn the sample of this month.');
+      }
+      const detail = { nonce, size, seed: draw.seed };
+      await recordAudit(tx, { action: 'document-sample.draw', caller, subject: closed.month, detail }, drawnAt);
+      return this.sampleOf(tx, closed, draw);
+    });
+  }
+
+  /** The sample as it was drawn, worked out anew. */
+  sample(caller: Caller, month: string): Promise<DrawnSample> {
+    return this.transactions.run(caller, async (tx) => {
+      const closed = await this.closed(tx, month);
+      const draw = await findDraw(tx, closed.month, caller.organisation);
+      if (draw === undefined) throw new Problem('not-found', 404, 'Your organisation has not drawn the sample of this month.');
+      return this.sampleOf(tx, closed, draw);
+    });
+  }
+
+  /** The ids a sample is drawn from, in order. */
+  population(caller: Caller, month: string, after: string | undefined): Promise<string[]> {
+    return this.transactions.run(caller, async (tx) => monthPage(tx, (await this.closed(tx, month)).month, after ?? null, PAGE));
+  }
+
+  signs(caller: Caller, days = RECENT_DAYS): Promise<DocumentSign[]> {
+    return this.transactions.run(caller, (tx) => documentSigns(tx, addDaysTo(this.clock.now(), -days)));
+  }
+
+  private async sampleOf(tx: Tx, closed: ClosedMonth, draw: Draw): Promise<DrawnSample> {
+    return { ...closed, ...draw, secret: this.secretOf(closed.month), records: await drawnRecords(tx, closed.month, draw) };
+  }
+
+  private async closed(tx: Tx, month: string): Promise<ClosedMonth> {
+    const closed = /^\d{4}-(0[1-9]|1[0-2])$/.test(month) ? await findMonth(tx, `${month}-01`) : undefined;
+    if (closed === undefined) throw new Problem('not-found', 404, 'There is no closed month of that name; write it as 2026-11.');
+    return closed;
+  }
+
+  /** In the key store alone until the month is drawn. */
+  private secretOf(month: string): string {
+    return this.vault.keyedDigests('document-samples')(month);
+  }
+}

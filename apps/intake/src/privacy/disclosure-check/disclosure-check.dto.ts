@@ -1,0 +1,15 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { EVIDENCE_OUTCOMES } from '@safeguard/contracts';
+import type { EvidenceOutcome } from '@safeguard/contracts';
+import { IsIn } from 'class-validator';
+import { ActDto } from '../../case/act/act.dto.js';
+import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
+
+export class DisclosureCheckDto extends ActDto {
+  /** `favourable`: what was sent to whom is known, and each disclosure had its basis. */
+  @ApiProperty({ enum: EVIDENCE_OUTCOMES }) @IsIn(EVIDENCE_OUTCOMES) outcome!: EvidenceOutcome;
+}
+
+export class DisclosureCheckAnswerDto extends CaseAnswerDto {
+  @ApiProperty({ type: [String] }) evidenceIds!: readonly string[];
+}

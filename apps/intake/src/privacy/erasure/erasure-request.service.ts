@@ -1,0 +1,134 @@
+import { Injectable } from '@nestjs/common';
+import { purposeOf } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { decodeId, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { Clock, newId, Problem } from '@safeguard/platform';
+import { ActService } from '../../case/act/act.service.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
+import { handoverOver } from '../../case/disclosure/deletion-notices.service.js';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type {
+  ErasurePage,
+  ErasureQuery,
+  ErasureRequestDto,
+  ErasureView,
+  HoldGroundsView,
+  LegalHoldDto,
+  LegalHoldView,
+} from './erasure.dto.js';
+import {
+  closedAfter,
+  confirmErasure,
+  holdsOf,
+  insertErasure,
+  isPastHolding,
+  keptCases,
+  listErasures,
+  personStanding,
+  standingGrounds,
+} from './erasure.queries.js';
+import { closedBefore, erasedFrom } from './retention.js';
+
+const MAX_GROUNDS = 100;
+
+const alreadyErased = (): Problem => new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+
+/** What the data protection officer sees, holds, asks for and confirms. */
+@Injectable()
+export class ErasureRequestService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
+    private readonly vault: IdentityVault,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  list(caller: Caller, { limit = 50, cursor, heldCursor }: ErasureQuery): Promise<ErasurePage> {
+    const before = cursor === undefined ? undefined : decodePosition(cursor);
+    return this.transactions.run(caller, async (tx) => {
+      const rows = await listErasures(tx, caller.organisation, before, limit + 1);
+      const items = rows.slice(0, limit);
+      const last = items.at(-1);
+      const next = rows.length > limit && last !== undefined ? encodeCursor([last.askedAt.toISOString(), last.erasureId]) : null;
+      if (before !== undefined) return { items, next, held: [], heldNext: null, due: [] };
+      const over = closedBefore(this.clock.now());
+      const kept = await keptCases(tx, caller.organisation, over, decodeId(heldCursor), limit + 1);
+      const held = kept.slice(0, limit).flatMap(({ caseRef, hold }) => (hold === null ? [] : { caseRef, hold }));
+      const lastKept = kept[limit - 1];
+      const heldNext = kept.length > limit && lastKept !== undefined ? encodeCursor([lastKept.returnId]) : null;
+      const closed = await closedAfter(tx, caller.organisation, over, 100);
+      return { items, next, held, heldNext, due: closed.map(({ caseRef, closedAt }) => ({ caseRef, erasedFrom: erasedFrom(closedAt) })) };
+    });
+  }
+
+  /** `not-closed` 409: an open case needs to know whom it is about, but not who was taken off it. `already-erased`, `file-held` 409. */
+  request(caller: Caller, caseRef: string, dto: ErasureRequestDto): Promise<{ readonly erasureId: string }> {
+    return this.transactions.answer(caller, async (tx) => {
+      const found = await seenCase(tx, caller, caseRef, 'erasure.request');
+      const person = dto.personRef === undefined ? undefined : await personStanding(tx, found.returnId, dto.personRef);
+      if (person === undefined && dto.personRef !== undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
+      if (found.state !== 'closed' && person?.hasLeft !== true)
+        throw new Problem('not-closed', 409, 'A person is erased when the case is closed.', { state: found.state });
+      const [erasureId, at] = [newId(), this.clock.now()];
+      const alone = person === undefined || (person.isLast && !person.hasLeft) ? null : (dto.personRef ?? null);
+      if (!(await insertErasure(tx, { erasureId, returnId: found.returnId, personRef: alone, userId: caller.userId }, at)))
+        throw alreadyErased();
+      const holds = await holdsOf(tx, found.returnId);
+      if (holds.some((hold) => dto.despite?.includes(hold) !== true))
+        throw new Problem('file-held', 409, 'Something holds this file. To erase all the same, name each hold in `despite`.', { holds });
+      // Now, since an alert about an erased case reaches nobody. Of who was taken off the return partners were told then.
+      const of = { returnId: found.returnId, caseRef, organisation: caller.organisation };
+      if (person?.hasLeft !== true) await this.outbox.add(tx, await handoverOver(tx, of, at, alone === null ? null : [alone]));
+      // The reasons may name the person: the audit keeps that they were given, not what they say.
+      const detail = { erasureId, personRef: alone, reasons: dto.reasons.length, ...(holds.length > 0 && { despite: holds }) };
+      await recordAudit(tx, { action: 'erasure.request', caller, subject: caseRef, detail }, at);
+      return { erasureId };
+    });
+  }
+
+  legalHold(caller: Caller, caseRef: string): Promise<HoldGroundsView> {
+    return this.transactions.run(caller, async (tx) => {
+      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'erasure.hold');
+      const detail = { purpose: purposeOf(roles), what: 'legal-hold' };
+      await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
+      const acts = (await isPastHolding(tx, returnId)) ? [] : (await standingGrounds(tx, returnId, MAX_GROUNDS)).reverse();
+      const texts = await this.vault.openReadableTexts(returnId, acts);
+      const grounds = acts.map(({ actId, recordedAt }) => ({ actId, recordedAt, reasons: texts.get(actId)?.reasons ?? null }));
+      return { isHeld: grounds.length > 0, grounds };
+    });
+  }
+
+  /** `already-erased` 409. How the case stands is not in the answer: the data protection officer does not read cases. */
+  setLegalHold(caller: Caller, caseRef: string, { isHeld, reasons, groundSeen }: LegalHoldDto): Promise<LegalHoldView> {
+    const of = { caseRef, right: 'erasure.hold' } as const;
+    return this.cases.withKeys(caller, of, () =>
+      this.transactions.answer(caller, async (tx) => {
+        const standing = await this.cases.lock(tx, caller, of);
+        if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
+        if (!isHeld && groundSeen != null) {
+          const [newest] = await standingGrounds(tx, standing.returnId, 1);
+          if (newest?.actId !== groundSeen.toLowerCase())
+            throw new Problem('revision-changed', 412, 'The grounds have changed: read them again.');
+        }
+        await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
+        return { isHeld };
+      }),
+    );
+  }
+
+  /** `not-erased` 409 until the key is destroyed. */
+  confirm(caller: Caller, erasureId: string): Promise<ErasureView> {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const erasure = await confirmErasure(tx, erasureId, caller.userId, at);
+      if (erasure === undefined) throw notFound();
+      if (erasure.keyDestroyedAt === null) throw new Problem('not-erased', 409, 'The key is not destroyed yet.');
+      await recordAudit(tx, { action: 'erasure.confirm', caller, subject: erasure.caseRef, detail: { erasureId } }, at);
+      return erasure;
+    });
+  }
+}

@@ -1,0 +1,146 @@
+import type { Facts } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { presentSince, revisedAt } from '../../case/state/principal-since-sql.js';
+import type { Page } from './export-parts.js';
+import type { PersonOnFile, Subject } from './export-subject.js';
+
+export interface AccessToPerson {
+  readonly at: string;
+  readonly action: string;
+  readonly organisation: string;
+  readonly roles: readonly string[];
+  readonly purpose: string | null;
+}
+
+const ACCESSES = 1_000;
+
+/** Who read what about the person: organisations and roles, no accounts. Newest first, those before the entry that the page before ended with. */
+export async function accessesTo(tx: Tx, caseRef: string, before: string | null): Promise<Page<AccessToPerson>> {
+  const rows = await tx.query<(Omit<AccessToPerson, 'at'> & { readonly at: Date; readonly entry: string })[]>(
+    'SELECT entry, at, action, organisation, roles, purpose FROM accesses_to_person($1, $2, $3)',
+    [caseRef, before, ACCESSES],
+  );
+  const items = rows.map(({ entry: _, at, ...access }) => ({ at: at.toISOString(), ...access }));
+  return { items, next: rows.length < ACCESSES ? null : (rows.at(-1)?.entry ?? null) };
+}
+
+/** Who is on the return now, and since when its principal is who it is. */
+export async function personsOnFile(tx: Tx, returnId: string): Promise<{ readonly persons: PersonOnFile[]; readonly since: Date | null }> {
+  const [row] = await tx.query<{ persons: PersonOnFile[]; since: Date | null }[]>(
+    `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role) ORDER BY n.role DESC, n.person_ref), '[]')
+               FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, nullif(${presentSince('$1')}, '-infinity') AS since`,
+    [returnId],
+  );
+  return row ?? { persons: [], since: null };
+}
+
+/** Returns of the same authority that may be about the same person: of another one's nobody here learns the reference. */
+export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    'SELECT f.case_ref AS "caseRef" FROM related_files($1) f WHERE f.case_ref IS NOT NULL',
+    [returnId],
+  );
+  return rows.map(({ caseRef }) => caseRef);
+}
+
+/** Sealed parts are base64. */
+export interface KeptRow {
+  readonly persons: readonly string[];
+  readonly firstNames: string | null;
+  readonly formerNumbers: string | null;
+  readonly revisions: readonly {
+    readonly revision: number;
+    readonly recordedAt: string;
+    readonly facts: Facts;
+    readonly persons: readonly { readonly personRef: string }[];
+    readonly travelWindow: { readonly earliest: string; readonly latest: string } | null;
+    readonly addedServices: readonly string[];
+    readonly excludedPlaces: readonly string[];
+    readonly disclosed: string | null;
+  }[];
+  /** Without what the paper is called: a record is taken back because it was of the wrong case, and its title may name somebody else. */
+  readonly evidenceTakenBack: readonly { readonly evidenceId: string; readonly persons: readonly string[] | null }[];
+  readonly formerPlaces: readonly { readonly id: string; readonly place: string; readonly sealed: string | null }[];
+  readonly requests: readonly { readonly requestId: string; readonly sealed: string }[];
+  /** What the papers are called. */
+  readonly titles: readonly { readonly evidenceId: string; readonly sealed: string }[];
+  readonly consents: readonly object[];
+  readonly acts: readonly {
+    readonly actId: string;
+    readonly kind: string;
+    readonly onBehalfOf: string | null;
+    readonly sealed: string | null;
+  }[];
+  /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
+  readonly actsAboutOthers: readonly string[];
+  /** Last checks of the person, and papers that were filed together, name nobody else and still count. */
+  readonly actsAboutNobodyElse: readonly string[];
+  /** What a return that is not submitted yet is to say. */
+  readonly draft: { readonly keyId: string; readonly sealed: string } | null;
+}
+
+const all = (select: string, order: string): string => `(SELECT coalesce(json_agg(x ORDER BY ${order}), '[]') FROM (${select}) x)`;
+
+/** Whatever a case holds beside what its views show, of one person and since she or he is on it as its principal. */
+export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Subject): Promise<KeptRow> {
+  const [row] = await tx.query<KeptRow[]>(
+    `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1) AS persons,
+      (SELECT encode(i.first_names, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "firstNames",
+      (SELECT encode(i.former_numbers, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "formerNumbers",
+      ${all(
+        `SELECT v.revision, v.recorded_at AS "recordedAt", v.facts, v.persons, v.added_services AS "addedServices",
+           ARRAY(SELECT e FROM unnest(v.excluded_places) e WHERE $3::timestamptz = '-infinity' OR EXISTS (
+             SELECT FROM place_of_risk p WHERE p.return_id = $1 AND p.place_id = e AND p.recorded_at >= $3)) AS "excludedPlaces",
+           CASE WHEN v.window_earliest IS NOT NULL THEN json_build_object('earliest', v.window_earliest, 'latest', v.window_latest) END AS "travelWindow",
+           encode(d.sealed, 'base64') AS disclosed
+         FROM return_revision v LEFT JOIN return_disclosure d USING (return_id, revision) WHERE v.return_id = $1 AND v.recorded_at >= $3`,
+        'x.revision',
+      )} AS revisions,
+      ${all(
+        `SELECT e.evidence_id AS "evidenceId", e.kind, e.outcome, e.basis, e.issuer_role AS "issuerRole", e.valid_from AS "validFrom",
+           e.valid_until AS "validUntil", e.persons, r.revision AS "takenBackIn"
+         FROM evidence e JOIN evidence_retraction r USING (return_id, evidence_id)
+          WHERE e.return_id = $1 AND ${revisedAt('e')} >= $3 AND coalesce(nullif(e.persons, '{}') @> ARRAY[$2::uuid], true)`,
+        'x."takenBackIn", x."evidenceId"',
+      )} AS "evidenceTakenBack",
+      ${all(
+        `SELECT p.place_of_risk_id AS id, p.place_id AS place, encode(p.sealed, 'base64') AS sealed
+         FROM place_of_risk p WHERE p.return_id = $1 AND p.removed_by IS NOT NULL AND p.recorded_at >= $3`,
+        'x.place',
+      )} AS "formerPlaces",
+      ${all(
+        `SELECT q.evidence_request_id AS "requestId", q.kinds, q.issuer_role AS "issuerRole", q.asked_at AS "askedAt", q.due_on AS "dueOn",
+           q.answered_at AS "answeredAt", q.ended_at AS "endedAt", encode(q.sealed, 'base64') AS sealed
+         FROM evidence_request q WHERE q.return_id = $1 AND q.asked_at >= $3`,
+        'x."requestId"',
+      )} AS requests,
+      ${all(
+        'SELECT e.evidence_id AS "evidenceId", e.document AS sealed FROM evidence e WHERE e.return_id = $1 AND e.document IS NOT NULL',
+        'x."evidenceId"',
+      )} AS titles,
+      ${all(
+        `SELECT c.person_ref AS "personRef", c.code, c.given, c.at, c.text_version AS "textVersion", c.language FROM consent c
+          WHERE c.return_id = $1 AND c.person_ref = $2`,
+        'x.at',
+      )} AS consents,
+      ${all(
+        `SELECT a.act_id AS "actId", a.kind, a.on_behalf_of AS "onBehalfOf", encode(a.sealed, 'base64') AS sealed FROM act a
+          WHERE a.return_id = $1 AND (a.sealed IS NOT NULL OR a.on_behalf_of IS NOT NULL)`,
+        'x."actId"',
+      )} AS acts,
+      ARRAY(SELECT c.act_id::text FROM recheck c WHERE c.return_id = $1 AND c.person_ref <> $2
+            UNION SELECT a.act_id::text FROM evidence e LEFT JOIN evidence_retraction r USING (return_id, evidence_id)
+                    JOIN act a ON a.act_id IN (e.act_id, r.act_id) AND a.kind IN ('add-evidence', 'retract-evidence')
+                   WHERE e.return_id = $1 GROUP BY a.act_id
+                  HAVING NOT bool_or(coalesce(nullif(e.persons, '{}') @> ARRAY[$2::uuid], true))) AS "actsAboutOthers",
+      ARRAY(SELECT c.act_id::text FROM recheck c WHERE c.return_id = $1 AND c.person_ref = $2
+            UNION SELECT a.act_id::text FROM evidence e LEFT JOIN evidence_retraction r USING (return_id, evidence_id)
+                    JOIN act a ON a.act_id = e.act_id AND a.kind = 'add-evidence'
+                   WHERE e.return_id = $1 GROUP BY a.act_id
+                  HAVING bool_and(e.persons IS NOT DISTINCT FROM ARRAY[$2::uuid] AND r.act_id IS NULL)) AS "actsAboutNobodyElse",
+      (SELECT json_build_object('keyId', d.key_id, 'sealed', encode(d.sealed, 'base64')) FROM draft d WHERE d.return_id = $1) AS draft`,
+    [returnId, personRef, since ?? '-infinity'],
+  );
+  if (row === undefined) throw new Error('a statement without a table answers one row');
+  return row;
+}

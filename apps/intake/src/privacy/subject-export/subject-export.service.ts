@@ -1,0 +1,336 @@
+import { Readable } from 'node:stream';
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable, Logger } from '@nestjs/common';
+import { FindingsAnswer, FindingsQuestion, messageOf, MOST_ON_RECORD, ReviewsAnswer, ReviewsQuestion } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { RabbitMqClient } from '@safeguard/messaging';
+import type { Language } from '@safeguard/pages';
+import { recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { namingOnly } from '../../case/act/named-facts.js';
+import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
+import { EvidenceFileService } from '../../documents/evidence-file/evidence-file.service.js';
+import { FileDamaged } from '../../documents/evidence-file/file-seal.js';
+import type { FileView } from '../../documents/evidence-file/filing.js';
+import { partsOf } from '../../person/identity/identity.js';
+import { ReturnViewService } from '../../casework/returns/return-view.service.js';
+import { TimelineService } from '../../casework/timeline/timeline.service.js';
+import type { TimelineEntry } from '../../casework/timeline/timeline-entry.js';
+import { LEFT_OUT } from './export-parts.js';
+import type { Page, Pages, SubjectExport } from './export-parts.js';
+import { portableExport } from './portable-export.js';
+import { readableExport } from './readable-export.js';
+import type { FileToCompare } from './subject-export.dto.js';
+import { accessesTo, linkedCases, personsOnFile } from './subject-export.queries.js';
+import { caseOf, ofCompanion, SubjectRecordsService } from './subject-records.service.js';
+import { isAbout, isInHistoryOf, isSince, subjectAmong } from './export-subject.js';
+import type { Subject } from './export-subject.js';
+import type { ArchivedFile } from './zip-archive.js';
+
+const RIGHT = 'person.export';
+const PAGE = 200;
+/** Which record, and of whom in it. */
+export interface Asked {
+  readonly also?: readonly string[];
+  /** By reference, where several people are on a file. */
+  readonly persons?: readonly string[];
+}
+const ANSWER_WITHIN_MS = 5_000;
+const TOLD_APART_BY = ['names', 'birthDate', 'birthPlace', 'numbers', 'documents'] as const;
+
+type Export = SubjectExport<FileView>;
+
+/**
+ * Everything on record about one person, for the person (GDPR 15 and 20). Files are linked because a name sounds alike, and two people may
+ * have it: a linked file is added by whoever made sure that it is the same person, and never by itself.
+ */
+@Injectable()
+export class SubjectExportService {
+  private readonly logger = new Logger('SubjectExport');
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly views: ReturnViewService,
+    private readonly timeline: TimelineService,
+    private readonly documents: EvidenceFileService,
+    private readonly records: SubjectRecordsService,
+    private readonly client: RabbitMqClient,
+    private readonly clock: Clock,
+  ) {}
+
+  /**
+   * The file that is named, and those `also` named. What may be very much is fetched while it is sent; all else is there before anything is
+   * answered. `invalid-fields` 422 where several people are on a file and nobody said which of them it is about;
+   * `revision-changed` 412 where they change meanwhile.
+   */
+  async export(caller: Caller, caseRef: string, { also = [], persons = [] }: Asked): Promise<Export> {
+    const named = [...new Set([caseRef, ...also])];
+    const subjects = new Map<string, Subject>();
+    for (const each of named) subjects.set(each, await this.subject(caller, each, persons));
+    // Whoever is not on any of them, or not any more, is somebody else than those who are.
+    if (!persons.every((person) => [...subjects.values()].some(({ personRef }) => personRef === person))) throw notFound();
+    const files = [];
+    for (const [each, subject] of subjects) {
+      files.push(await this.file(caller, each, subject, named));
+      await this.transactions.run(caller, async (tx) =>
+        refuseOtherPersons(tx, (await seenCase(tx, caller, each, RIGHT)).returnId, subject),
+      );
+    }
+    const at = this.clock.now();
+    await this.transactions.run(caller, async (tx) => {
+      const detail = { purpose: 'legal-claim', files: files.length };
+      for (const subject of named) await recordAudit(tx, { action: RIGHT, caller, subject, detail }, at);
+    });
+    const languages = files[0]?.record.case.facts['languages'];
+    return { exportedAt: at.toISOString(), spoken: Array.isArray(languages) ? languages.map(String) : [], files };
+  }
+
+  /**
+   * The file itself and those that may be about the same person, to tell by who is who. Where one person is on one file there is nothing to
+   * tell, and nobody is looked at.
+   */
+  async alike(caller: Caller, caseRef: string): Promise<FileToCompare[]> {
+    const compared = await this.transactions.run(caller, async (tx) => {
+      const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
+      const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: 'legal-claim' } };
+      await recordAudit(tx, look, this.clock.now());
+      const others = await linkedCases(tx, returnId);
+      return others.length === 0 && (await personsOnFile(tx, returnId)).persons.length <= 1 ? [] : [caseRef, ...others];
+    });
+    const files = [];
+    for (const each of compared) {
+      const { persons } = await this.views.identity(caller, each, 'legal-claim', RIGHT);
+      files.push({
+        caseRef: each,
+        persons: persons.map(({ personRef, identity }) => ({ personRef, identity: identity && partsOf(identity, TOLD_APART_BY) })),
+      });
+    }
+    return files;
+  }
+
+  private async subject(caller: Caller, caseRef: string, named: readonly string[]): Promise<Subject> {
+    const { persons, since } = await this.transactions.run(caller, async (tx) =>
+      personsOnFile(tx, (await seenCase(tx, caller, caseRef, RIGHT)).returnId),
+    );
+    const subject = subjectAmong(persons, named, since);
+    if (subject !== undefined) return subject;
+    throw new FieldProblems([
+      { pointer: '?persons', rule: 'one-of-several', detail: 'must name one person of each file that is about several' },
+    ]);
+  }
+
+  /** Of whoever goes along only what is about nobody else: the rest tells where the principal lives, what happened to her, and who knows. */
+  private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
+    const whole = await this.views.get(caller, caseRef, RIGHT);
+    const {
+      yourTurn: _,
+      haltsForOthers: _barred,
+      lateRefusalPossible: _offer,
+      marks: _marks,
+      stops: _stops,
+      ownEvidence: _filed,
+      ...view
+    } = whole;
+    const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
+    const shown = caseOf(subject, view, placesOfRisk);
+    const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
+    const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
+    const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];
+    const history = await this.history(caller, caseRef);
+    const open = await this.transactions.run(caller, async (tx) => {
+      const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
+      const leftOut = (await this.documents.anyTakenBack(tx, returnId)) ? [LEFT_OUT['left-out']] : [];
+      const records = await this.records.of(tx, { returnId, caseRef }, subject);
+      return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
+    });
+    const { lostTitles, ...opened } = await open();
+    const takenBack = opened.evidenceTakenBack.filter((record) => isAbout(subject, record.persons)).map(({ evidenceId }) => evidenceId);
+    const lists = this.lists(caller, caseRef, subject, own, takenBack);
+    const seen = {
+      ...shown,
+      evidence: shown.evidence.map(({ ...each }) => (lostTitles.includes(each.evidenceId) ? { ...each, unreadable: true } : each)),
+    };
+    if (!subject.isPrincipal)
+      return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, opened, history) }, lists };
+    const { words, actsAboutOthers, actsAboutNobodyElse: _own, hasJourneyReasons, leftOut, ...records } = opened;
+    const record = {
+      leftOut: [...leftOut, ...(hasJourneyReasons ? [LEFT_OUT['left-out-journeys']] : [])],
+      // That there is a file of somebody with a name like this is nobody else's to know.
+      case: { ...seen, relatedFiles: view.relatedFiles.filter((file) => file.caseRef !== null && named.includes(file.caseRef)) },
+      identity,
+      placesOfRisk,
+      issuers: issuers.filter(({ evidenceId }) => own.has(evidenceId)),
+      disclosures,
+      ...records,
+      ...(await this.heldByOthers(caseRef, subject)),
+      history: history
+        .filter((entry) => isInHistoryOf(subject, entry, actsAboutOthers))
+        .map((entry) => ({
+          ...entry,
+          changed: namingOnly(entry.changed, (_, of) => of === undefined || of === subject.personRef),
+          ...words.get(entry.id),
+        })),
+    };
+    return { caseRef, record, lists };
+  }
+
+  private async history(caller: Caller, caseRef: string): Promise<TimelineEntry[]> {
+    const history: TimelineEntry[] = [];
+    for (let cursor: string | null | undefined; cursor !== null;) {
+      const page = await this.timeline.read(caller, caseRef, { limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }, RIGHT);
+      history.push(...page.entries);
+      cursor = page.next;
+    }
+    return history;
+  }
+
+  /** `own`, `takenBack`: records of the person, which a document stands behind; behind none it is about the return. */
+  private lists(
+    caller: Caller,
+    caseRef: string,
+    subject: Subject,
+    own: ReadonlySet<string>,
+    takenBack: readonly string[],
+  ): Export['files'][number]['lists'] {
+    // One scan of the papers of a family would give hers to whoever goes along.
+    const areOwn = (ids: readonly string[]): boolean =>
+      ids.some((id) => own.has(id)) && (subject.isPrincipal || ids.every((id) => own.has(id) || takenBack.includes(id)));
+    const isOwn = ({ evidenceIds, filedAt }: FileView): boolean =>
+      isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : areOwn(evidenceIds));
+    const documents = async (tx: Tx, returnId: string, after: string | null): Promise<Page<FileView>> => {
+      await refuseOtherPersons(tx, returnId, subject);
+      const { items, next } = await this.documents.page(tx, returnId, { takenBack: false, named: true, after });
+      return { items: items.filter(isOwn), next };
+    };
+    const accesses = async (tx: Tx, before: string | null): Promise<Page<object>> => {
+      const { items, next } = await accessesTo(tx, caseRef, before);
+      return { items: items.filter(({ at }) => isSince(subject, at)), next };
+    };
+    return {
+      documents: () => this.pages(caller, caseRef, documents),
+      accesses: () => this.pages(caller, caseRef, (tx, _, before) => accesses(tx, before)),
+    };
+  }
+
+  /** Each page in a transaction of its own: whoever reads slowly keeps nobody waiting. */
+  private async *pages<T>(
+    caller: Caller,
+    caseRef: string,
+    read: (tx: Tx, returnId: string, last: string | null) => Promise<Page<T>>,
+  ): AsyncGenerator<readonly T[]> {
+    let last: string | null = null;
+    do {
+      const page: Page<T> = await this.transactions.run(caller, async (tx) =>
+        read(tx, (await seenCase(tx, caller, caseRef, RIGHT)).returnId, last),
+      );
+      yield page.items;
+      last = page.next;
+    } while (last !== null);
+  }
+
+  /** The review with its trace, the support that was sought, and what was found after the return: all of it, one answer after another. */
+  private async heldByOthers(caseRef: string, subject: Subject) {
+    const reviews: ReviewsAnswer['reviews'] = [];
+    const { support, findings: afterReturn }: FindingsAnswer = { support: [], findings: [] };
+    const reviewed = (skip: number) => this.heldBy('country-risk', messageOf(ReviewsQuestion, { caseRef, skip }), ReviewsAnswer);
+    for await (const page of answersOf('country-risk', reviewed, (answer) => [answer.reviews])) reviews.push(...page.reviews);
+    const found = (skip: number) => this.heldBy('reintegration-partner', messageOf(FindingsQuestion, { caseRef, skip }), FindingsAnswer);
+    for await (const page of answersOf('reintegration-partner', found, (answer) => [answer.support, answer.findings])) {
+      support.unshift(...page.support);
+      afterReturn.unshift(...page.findings);
+    }
+    const since = (entries: readonly Record<string, unknown>[]) => entries.filter(({ at, asOf }) => isSince(subject, at ?? asOf));
+    return { reviews: since(reviews), support: since(support), afterReturn: since(afterReturn) };
+  }
+
+  /** What another service has on record. Without it this would not be everything: `service-unavailable` 503. */
+  private async heldBy<A extends object>(service: string, question: object, answer: new () => A): Promise<A> {
+    try {
+      return await this.client.ask(question, answer, { timeoutMs: ANSWER_WITHIN_MS });
+    } catch {
+      throw unavailable(service);
+    }
+  }
+
+  /**
+   * Each document as it was filed, then the record to carry elsewhere, and the same to read: only then it is known which documents are
+   * damaged, and there as far as they can be read. One that was erased, or whose key is lost, is only named.
+   */
+  async archive(caller: Caller, caseRef: string, asked: Asked, language?: Language): Promise<AsyncIterable<ArchivedFile>> {
+    return this.archived(caller, await this.export(caller, caseRef, asked), language);
+  }
+
+  private async *archived(caller: Caller, all: Export, language: Language | undefined): AsyncGenerator<ArchivedFile> {
+    const damaged = new Set<string>();
+    for (const { caseRef, lists } of all.files)
+      for await (const page of lists.documents())
+        for (const { fileId, name } of page.filter(({ state, unreadable }) => state !== 'erased' && unreadable !== true))
+          yield {
+            // By its id: two documents may have one name.
+            name: `documents/${caseRef.slice(0, 8)}/${fileId} ${name ?? ''}`.trim(),
+            content: () => this.readable(caller, { caseRef, fileId }, damaged),
+          };
+    const files = all.files.map((file) => ({
+      ...file,
+      lists: { ...file.lists, documents: () => saidDamaged(file.lists.documents(), damaged) },
+    }));
+    yield { name: 'record.json', content: () => Readable.from(portableExport({ ...all, files }), { objectMode: false }) };
+    yield { name: 'record.html', content: () => Readable.from(readableExport({ ...all, files }, language), { objectMode: false }) };
+  }
+
+  /** As much of a document as there is: one that is damaged keeps nobody from all the others. */
+  private async *readable(
+    caller: Caller,
+    { caseRef, fileId }: { readonly caseRef: string; readonly fileId: string },
+    damaged: Set<string>,
+  ): AsyncGenerator<Uint8Array> {
+    try {
+      yield* (await this.documents.read(caller, caseRef, fileId, 'legal-claim', RIGHT)).content;
+    } catch (error) {
+      if (!isDamaged(error)) throw error;
+      this.logger.warn({ err: error, caseRef, fileId }, 'a document is damaged: the person is given the others');
+      damaged.add(fileId);
+    }
+  }
+}
+
+/** From its beginning, or from a later part on. */
+const isDamaged = (error: unknown): boolean => error instanceof FileDamaged || (error instanceof Problem && error.slug === 'file-damaged');
+
+async function* saidDamaged(documents: Pages<FileView>, damaged: ReadonlySet<string>): AsyncGenerator<readonly object[]> {
+  for await (const page of documents) yield page.map((each) => (damaged.has(each.fileId) ? { ...each, state: 'damaged' } : each));
+}
+
+const unavailable = (service: string): Problem =>
+  new Problem('service-unavailable', 503, 'What other services have on record of the person cannot be fetched now: ask again.', {
+    service,
+  });
+
+/**
+ * Answer after answer, as long as one of its lists is full. A service of an earlier version skips nothing and begins each with the same:
+ * it never ends, and what is older cannot be had of it.
+ */
+async function* answersOf<A>(
+  service: string,
+  ask: (skip: number) => Promise<A>,
+  listsOf: (answer: A) => readonly (readonly object[])[],
+): AsyncGenerator<A> {
+  let before: readonly unknown[] = [];
+  for (let [skip, isMore] = [0, true]; isMore; skip += MOST_ON_RECORD) {
+    const answer = await ask(skip);
+    const lists = listsOf(answer);
+    const begin = lists.map(([first]) => first);
+    if (isDeepStrictEqual(begin, before)) throw unavailable(service);
+    yield answer;
+    before = begin;
+    isMore = lists.some(({ length }) => length === MOST_ON_RECORD);
+  }
+}
+
+/** An export is read in many transactions: what they found is hers only while the file is about the same people. */
+async function refuseOtherPersons(tx: Tx, returnId: string, subject: Subject): Promise<void> {
+  const { persons, since } = await personsOnFile(tx, returnId);
+  if (!isDeepStrictEqual(subjectAmong(persons, [subject.personRef ?? ''], since), subject))
+    throw new Problem('revision-changed', 412, 'The persons of the file changed while it was read.');
+}

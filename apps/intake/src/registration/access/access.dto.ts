@@ -1,0 +1,36 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { IsIn, IsString, Length, Matches } from 'class-validator';
+import { ActDto } from '../../case/act/act.dto.js';
+
+export const INVITED_ROLES = ['representative', 'guardian', 'counsellor', 'identifier'] as const;
+
+export class InvitationDto extends ActDto {
+  /** `issuer|subject` of the account. */
+  @ApiProperty({ maxLength: 200 })
+  @Matches(/^[\x21-\x7e]{1,150}\|[\x21-\x7e]{1,100}$/)
+  userId!: string;
+
+  @ApiProperty({ enum: INVITED_ROLES }) @IsIn(INVITED_ROLES) role!: (typeof INVITED_ROLES)[number];
+}
+
+export class AccountQuery {
+  /** `issuer|subject` of the account. */
+  @ApiProperty({ minLength: 1, maxLength: 300 }) @IsString() @Length(1, 300) userId!: string;
+}
+export class ElsewhereView {
+  /** Whether the account looks after somebody in another open case. */
+  @ApiProperty() isElsewhere!: boolean;
+}
+
+class AccessView {
+  @ApiProperty() userId!: string;
+  @ApiProperty({ enum: INVITED_ROLES }) role!: string;
+  @ApiProperty({ format: 'date-time' }) grantedAt!: Date;
+  /** Whether this account has read the case since it was first let in. Until then it may be nobody's, and its alerts reach nobody. */
+  @ApiProperty() hasComeIn!: boolean;
+}
+export class AccessListView {
+  @ApiProperty({ type: [AccessView] }) items!: readonly AccessView[];
+  @ApiProperty({ enum: INVITED_ROLES, isArray: true, description: 'Roles in which nobody more is let in' }) fullRoles!: readonly string[];
+  @ApiProperty({ description: 'Nobody is let into a draft' }) isDraft!: boolean;
+}

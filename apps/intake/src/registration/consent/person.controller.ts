@@ -1,0 +1,80 @@
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
+import { AccessListView, AccountQuery, ElsewhereView, InvitationDto } from '../access/access.dto.js';
+import { AccessService } from '../access/access.service.js';
+import { ConsentAnswerDto, ConsentDto } from './consent.dto.js';
+import { ConsentService } from './consent.service.js';
+
+/** The person's own word, and who is invited to look after her. */
+@ApiTags('persons')
+@Controller('api/returns/:caseRef')
+export class PersonController {
+  constructor(
+    private readonly consents: ConsentService,
+    private readonly access: AccessService,
+  ) {}
+
+  /** Records a consent given or taken back. An officer says of a yes whose word it is and where it is signed, and says none after a no. */
+  @Post('consents')
+  @Allows('return.consent')
+  @Idempotent()
+  @ApiCreatedResponse({ type: ConsentAnswerDto })
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'word-of-the-person', 'revision-changed', 'invalid-fields')
+  consent(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Body() dto: ConsentDto,
+  ): Promise<ConsentAnswerDto> {
+    return this.consents.record(caller, caseRef, dto);
+  }
+
+  /** Invites a representative, guardian, counsellor or identifier to this case. */
+  @Post('access')
+  @Allows('return.invite')
+  @Idempotent()
+  @ApiCreatedResponse({ type: CaseAnswerDto })
+  @ApiProblems('not-found', 'not-submitted', 'separation-of-duties', 'too-many-let-in', 'invalid-fields')
+  invite(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: InvitationDto): Promise<CaseAnswerDto> {
+    return this.access.invite(caller, caseRef, dto);
+  }
+
+  /** Ends an invitation; that of a representative or guardian by a senior officer only, and the monitor is told. */
+  @Post('access/end')
+  @HttpCode(200)
+  @Allows('return.end-access')
+  @Idempotent()
+  @ApiOkResponse({ type: CaseAnswerDto })
+  @ApiProblems('not-found', 'senior-required', 'human-decision')
+  endInvitation(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Body() dto: InvitationDto,
+  ): Promise<CaseAnswerDto> {
+    return this.access.end(caller, caseRef, dto);
+  }
+
+  @Get('access')
+  @Allows('return.read-access')
+  @ApiOkResponse({ type: AccessListView })
+  @ApiProblems('not-found')
+  invited(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<AccessListView> {
+    return this.access.list(caller, caseRef);
+  }
+  /** Asked before an account ends: of which other cases, and whose they are, is not told. */
+  @Get('access/elsewhere')
+  @Allows('return.read-access')
+  @ApiOkResponse({ type: ElsewhereView })
+  @ApiProblems('not-found', 'invalid-fields')
+  async elsewhere(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Query() { userId }: AccountQuery,
+  ): Promise<ElsewhereView> {
+    return { isElsewhere: await this.access.isElsewhere(caller, caseRef, userId) };
+  }
+}

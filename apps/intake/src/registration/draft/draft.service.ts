@@ -1,0 +1,154 @@
+import { createHash } from 'node:crypto';
+import { Injectable, Logger } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
+import { isAllowedIn } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId, Problem } from '@safeguard/platform';
+import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { refuseSeniorNotes } from '../evidence/read-evidence.js';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { FieldReading } from '../../person/field-reading.js';
+import { readReturn } from '../create/read-return.js';
+import type { ReturnInput } from '../create/read-return.js';
+import { RegistrationService } from '../create/registration.service.js';
+import type { RegistrationAnswer } from '../create/registration.service.js';
+import { fieldProblems } from '../revision/revision.service.js';
+import { Draft } from './draft.entity.js';
+import { deleteDraft, insertDraft, lockDraft } from './draft.queries.js';
+import type { DraftRow } from './draft.queries.js';
+
+export interface DraftAnswer {
+  readonly caseRef: string;
+  readonly revision: 0;
+  readonly state: 'draft';
+}
+
+/** Drafts: ask for nothing, send nothing, are erased after 30 idle days (domain reference 4.0). Their contents are sealed
+ * with a key of their own, which goes when the draft does: who is erased later is not found in a dump made while it was one. */
+@Injectable()
+export class DraftService {
+  private readonly logger = new Logger('Draft');
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly registrations: RegistrationService,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Keeps what is well formed, however incomplete or contradictory. `invalid-fields` 422 for the rest. */
+  async create(caller: Caller, contents: object): Promise<DraftAnswer> {
+    this.read(caller, contents);
+    const [returnId, caseRef, at] = [newId(), newId(), this.clock.now()];
+    const keyId = newId();
+    const { vault, keys } = this.vault.createCase(returnId, [keyId]);
+    const draft = { returnId, keyId, caseRef, at, organisation: caller.organisation, userId: caller.userId };
+    await this.vault.keep(keys);
+    return this.transactions.answer(caller, async (tx) => {
+      await insertDraft(tx, { ...draft, sealed: vault.seal(`draft:${keyId}`, contents) });
+      await this.audit(tx, caller, caseRef, 'draft');
+      return answerOf(caseRef);
+    });
+  }
+
+  async replace(caller: Caller, caseRef: string, contents: object, read?: string): Promise<DraftAnswer & { draftVersion: string }> {
+    this.read(caller, contents);
+    const { vault } = await this.open(caller, caseRef);
+    return this.transactions.answer(caller, async (tx) => {
+      const draft = await this.lock(tx, caller, caseRef);
+      refuseChanged(draft, read);
+      const sealed = vault.seal(`draft:${draft.keyId}`, contents);
+      await tx.getRepository(Draft).update(draft.returnId, { sealed, touchedAt: this.clock.now(), touchedBy: caller.userId });
+      await this.audit(tx, caller, caseRef, 'replace-draft');
+      return { ...answerOf(caseRef), draftVersion: versionOf(sealed) };
+    });
+  }
+
+  async discard(caller: Caller, caseRef: string): Promise<void> {
+    let keys: readonly string[] = [];
+    await this.transactions.answer(caller, async (tx) => {
+      const draft = await this.lock(tx, caller, caseRef);
+      keys = [draft.returnId, draft.keyId];
+      await deleteDraft(tx, draft.returnId);
+      await this.audit(tx, caller, caseRef, 'discard-draft');
+    });
+    await this.vault.forget(keys);
+  }
+
+  /**
+   * The contents of a draft; undefined where the case is no draft, or the caller nobody who registers: it holds all that is known of who the
+   * person is, so opening it is on record like reading an identity.
+   */
+  async contents(caller: Caller, caseRef: string): Promise<{ draft: object; draftVersion: string } | undefined> {
+    if (!isAllowedIn('own', caller.roles, 'return.register')) return undefined;
+    const draft = await this.transactions.run(caller, async (tx) => {
+      const found = await lockDraft(tx, caseRef);
+      const detail = { purpose: 'safeguard-review', what: 'draft' };
+      if (found !== undefined)
+        await recordAudit(tx, { action: 'return.read-identity', caller, subject: caseRef, detail }, this.clock.now());
+      return found;
+    });
+    if (draft === undefined) return undefined;
+    const vault = await this.vault.openPersons([draft.keyId]);
+    return { draft: vault.open(`draft:${draft.keyId}`, draft.sealed), draftVersion: versionOf(draft.sealed) };
+  }
+
+  /** The draft becomes a return under the same reference. */
+  async submit(caller: Caller, caseRef: string, read?: string): Promise<RegistrationAnswer> {
+    const { draft, vault } = await this.open(caller, caseRef);
+    refuseChanged(draft, read);
+    const input = this.read(caller, vault.open(`draft:${draft.keyId}`, draft.sealed));
+    const { keys, ...registration } = this.registrations.prepare(caller, input, [], { returnId: draft.returnId, caseRef, vault });
+    await this.vault.keep(keys);
+    const submitted = await this.transactions.answer(caller, async (tx) => {
+      // A colleague saved it a moment ago: nothing is submitted that nobody wrote last.
+      refuseChanged(await this.lock(tx, caller, caseRef), versionOf(draft.sealed));
+      await this.registrations.write(tx, [{ ...registration, keys: [] }], 'draft');
+      const [answer] = await this.registrations.answers(tx, [{ ...registration, keys: [] }]);
+      return answer ?? registration.answer;
+    });
+    // Left behind by a key store that is away just now, it is purged: no draft claims it any more.
+    await this.vault.forget([draft.keyId]).catch((error: unknown) => {
+      this.logger.warn({ err: error, caseRef }, 'the key of a submitted draft could not be destroyed now');
+    });
+    return submitted;
+  }
+
+  private read(caller: Caller, contents: object): ReturnInput {
+    const reading = new FieldReading();
+    const input = readReturn(reading, contents, { today: dayOf(this.clock.now()), roles: caller.roles });
+    refuseSeniorNotes(reading, input.evidence);
+    if (reading.problems.length > 0) throw fieldProblems(reading.problems);
+    return input;
+  }
+
+  /** As it is now, with its keys: before it is locked, for a key service may think for long. */
+  private async open(caller: Caller, caseRef: string): Promise<{ readonly draft: DraftRow; readonly vault: CaseVault }> {
+    const draft = await this.transactions.run(caller, (tx) => this.lock(tx, caller, caseRef));
+    return { draft, vault: await this.vault.openCase(draft.returnId, [draft.keyId]) };
+  }
+
+  private async lock(tx: Tx, caller: Caller, caseRef: string): Promise<DraftRow> {
+    await seenCase(tx, caller, caseRef, 'return.register');
+    const draft = await lockDraft(tx, caseRef);
+    if (draft !== undefined) return draft;
+    throw new Problem('already-submitted', 409, 'This return was submitted: it is revised, not drafted.');
+  }
+
+  private async audit(tx: Tx, caller: Caller, caseRef: string, act: string): Promise<void> {
+    await recordAudit(tx, { action: 'return.register', caller, subject: caseRef, detail: { act } }, this.clock.now());
+  }
+}
+
+const answerOf = (caseRef: string): DraftAnswer => ({ caseRef, revision: 0, state: 'draft' });
+
+/** Of what is sealed, which is another with every save and tells nothing of the contents. */
+const versionOf = (sealed: Buffer): string => createHash('sha256').update(sealed).digest('hex').slice(0, 32);
+
+function refuseChanged({ sealed }: DraftRow, read: string | undefined): void {
+  if (read !== undefined && read !== versionOf(sealed))
+    throw new Problem('revision-changed', 412, 'The draft changed since you read it.', { revision: 0 });
+}

@@ -1,0 +1,54 @@
+import { Body, Controller, Headers, Param, Post } from '@nestjs/common';
+import { ApiBody, ApiCreatedResponse, ApiHeader, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, IfMatch, revisionOf, UuidPipe } from '@safeguard/platform';
+import type { CaseAnswer } from '../../case/act/case-act.service.js';
+import { AddEvidenceBody } from '../create/planned-return.dto.js';
+import { RevisionService } from '../revision/revision.service.js';
+import type { Revised } from '../revision/revision-record.service.js';
+import { evidenceBody } from './evidence-body.js';
+import { RecordedEvidenceDto, RetractEvidenceDto } from './evidence.dto.js';
+
+/** Evidence of a case: recorded as it comes in, never edited, taken back by an act (domain reference 4.2). */
+@ApiTags('evidence')
+@Controller('api/returns/:caseRef/evidence')
+export class EvidenceController {
+  constructor(private readonly revisions: RevisionService) {}
+
+  /** Records evidence. Every record raises the revision; an adverse finding sets its fact. */
+  @Post()
+  @Allows('return.evidence')
+  @Idempotent()
+  @ApiBody({ type: AddEvidenceBody })
+  @ApiHeader({ name: 'If-Match', required: false, description: 'Where given, the revision that was read.' })
+  @ApiCreatedResponse({ type: RecordedEvidenceDto })
+  @ApiProblems('invalid-fields', 'not-found', 'revision-changed', 'case-ended', 'too-much-evidence')
+  add(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Headers() headers: Record<string, string | undefined>,
+    @Body() body: unknown,
+  ): Promise<Revised & CaseAnswer> {
+    const of = { caseRef, ...(headers['if-match'] === undefined ? {} : { revision: revisionOf(headers) }) };
+    return this.revisions.revise(caller, of, { right: 'return.evidence', kind: 'add-evidence' }, evidenceBody(body));
+  }
+
+  /** Takes a record back: it stays on file and counts no more. */
+  @Post(':evidenceId/retraction')
+  @Allows('return.evidence')
+  @Idempotent()
+  @ApiCreatedResponse({ description: 'caseRef, revision, state, reasons' })
+  @ApiProblems('not-found', 'not-own-side', 'senior-required', 'revision-changed', 'revision-required', 'case-ended')
+  retract(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('evidenceId', UuidPipe) evidenceId: string,
+    @IfMatch() revision: number,
+    @Body() dto: RetractEvidenceDto,
+  ): Promise<Revised & CaseAnswer> {
+    const revising = { right: 'return.evidence', kind: 'retract-evidence', retracts: [evidenceId] } as const;
+    return this.revisions.revise(caller, { caseRef, revision }, revising, { act: dto });
+  }
+}

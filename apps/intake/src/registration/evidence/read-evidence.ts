@@ -1,0 +1,222 @@
+import {
+  addDays,
+  EVIDENCE_BASES,
+  EVIDENCE_ISSUERS,
+  EVIDENCE_KIND_CODES,
+  EVIDENCE_KINDS,
+  EVIDENCE_OUTCOMES,
+  isDay,
+  isSafeguardCode,
+  isStandardUuid,
+  ISSUER_ROLES,
+  isUuid,
+  OWN_ACCOUNT,
+  SAYS_UNTIL_WHEN,
+} from '@safeguard/contracts';
+import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
+import { usualEnd } from '../../person/facts/evidence-in-force.js';
+import type { Issuer } from '../../vault/identity-vault/sealed-values.js';
+import { PERSON_KEY } from '../../person/identity/read-persons.js';
+import type { FieldReading } from '../../person/field-reading.js';
+
+export interface EvidenceInput {
+  readonly kind: EvidenceKind;
+  readonly outcome: EvidenceOutcome;
+  readonly basis: EvidenceBasis;
+  readonly issuerRole: IssuerRole;
+  readonly issuer?: Issuer;
+  readonly validFrom: string;
+  readonly validUntil: string | null;
+  readonly safeguards?: readonly string[];
+  /** Keys of persons of the same request, or their references. */
+  readonly persons?: readonly string[];
+  /** Reference of the document in the authority's own file. */
+  readonly document?: string;
+}
+
+/** What the reading depends on besides the request. */
+export interface EvidenceContext {
+  readonly today: string;
+  readonly roles: readonly string[];
+  readonly latestTravel: string | null;
+  /** Capacity in which somebody was asked by a signed link: the record is their own. */
+  readonly asked?: IssuerRole;
+}
+
+const FIELDS = [
+  'kind',
+  'kinds',
+  'outcome',
+  'basis',
+  'issuerRole',
+  'issuer',
+  'validFrom',
+  'validUntil',
+  'safeguards',
+  'persons',
+  'document',
+];
+const MAX_EVIDENCE = 200;
+
+const isPersonName = (name: unknown): name is string => isUuid(name) || (typeof name === 'string' && PERSON_KEY.test(name));
+
+function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknown>>, at: string): EvidenceKind[] {
+  const { kind, kinds } = fields;
+  if ((kind === undefined) === (kinds === undefined)) {
+    reading.refuse(`${at}/kind`, 'evidence-kind', 'give one kind, or kinds where one document serves several');
+    return [];
+  }
+  if (kind !== undefined) return [reading.oneOf(kind, `${at}/kind`, EVIDENCE_KIND_CODES) ?? []].flat();
+  const list = reading.list(kinds, `${at}/kinds`, 12, (code, where) => reading.oneOf(code, where, EVIDENCE_KIND_CODES)) ?? [];
+  if (Array.isArray(kinds) && kinds.length === 0) reading.refuse(`${at}/kinds`, 'array-min-size', 'must name at least 1 kind');
+  if (new Set(list).size < list.length) reading.refuse(`${at}/kinds`, 'array-unique', 'must name every kind once');
+  return list;
+}
+
+function readPartnerId(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): string | undefined {
+  if (role !== 'partner') return reading.refuse(at, 'evidence-partnerId', 'belongs to the issuerRole partner only');
+  return reading.where(value, at, isStandardUuid, 'evidence-partnerId', 'the partnerId of a partner in the directory')?.toLowerCase();
+}
+
+function readIssuer(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): Issuer | undefined {
+  const fields = reading.object(value, at, ['name', 'organisation', 'registerNumber', 'partnerId']);
+  if (fields === undefined) return undefined;
+  const entries = ['name', 'organisation', 'registerNumber'].flatMap((name) => {
+    const text = reading.field(fields, name, at, (part, where) => reading.text(part, where, 200));
+    return text === undefined ? [] : [[name, text] as const];
+  });
+  const partnerId = reading.field(fields, 'partnerId', at, (id, where) => readPartnerId(reading, id, where, role));
+  if (partnerId !== undefined) entries.push(['partnerId', partnerId]);
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
+/** Last day of validity: as given, but never beyond what the kind allows from the date on the document (domain reference 4.2). */
+function endOf(
+  reading: FieldReading,
+  kind: EvidenceKind,
+  validFrom: string,
+  given: unknown,
+  at: string,
+  context: EvidenceContext,
+): string | null | undefined {
+  const usual = kind === 'EV-22' ? context.latestTravel : usualEnd(kind, validFrom);
+  const { validDays } = EVIDENCE_KINDS[kind];
+  if (given === undefined) {
+    // The last day of travel may have passed before a plan was made.
+    return (usual === null || usual < validFrom) && SAYS_UNTIL_WHEN.includes(kind)
+      ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be given for ${kind}: ${EVIDENCE_KINDS[kind].validity}`)
+      : usual;
+  }
+  if (given === null) {
+    return validDays !== null || SAYS_UNTIL_WHEN.includes(kind)
+      ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be a day: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`)
+      : null;
+  }
+  if (!isDay(given) || given < validFrom) {
+    return reading.refuse(`${at}/validUntil`, 'evidence-validUntil', 'must be an existing day not before validFrom, or null');
+  }
+  return validDays !== null && usual !== null && given > usual
+    ? reading.refuse(
+        `${at}/validUntil`,
+        'evidence-validUntil',
+        `must not be later than ${usual}: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`,
+      )
+    : given;
+}
+
+function readSafeguards(reading: FieldReading, kinds: readonly EvidenceKind[], value: unknown, at: string): readonly string[] | undefined {
+  const isNote = kinds.includes('EV-34');
+  if (value === undefined || value === null) {
+    return isNote ? reading.refuse(at, 'evidence-safeguards', 'must name the safeguards that the senior note answers') : undefined;
+  }
+  if (!isNote) return reading.refuse(at, 'evidence-safeguards', 'belongs to EV-34 only');
+  const codes = reading.list(value, at, 46, (code, where) =>
+    reading.where(
+      code,
+      where,
+      isSafeguardCode,
+      'evidence-safeguards',
+      'the code of a safeguard, SG-01 to SG-46, or of a State, as SG-IT-01',
+    ),
+  );
+  return codes !== undefined && codes.length === 0 ? reading.refuse(at, 'evidence-safeguards', 'must name a safeguard') : codes;
+}
+
+/** Only `issued` claims an account; whose it is follows from the roles. */
+function checkBasis(reading: FieldReading, basis: EvidenceBasis, issuerRole: IssuerRole, at: string, context: EvidenceContext): void {
+  if (basis !== 'issued' || context.asked === issuerRole || context.roles.some((role) => OWN_ACCOUNT[role as Role]?.includes(issuerRole)))
+    return;
+  reading.refuse(`${at}/basis`, 'evidence-basis', `issued is for the own account of a ${issuerRole}; a document on file is shown`);
+}
+
+function readRecord(reading: FieldReading, value: unknown, at: string, context: EvidenceContext): EvidenceInput[] {
+  const fields = reading.object(value, at, FIELDS);
+  if (fields === undefined) return [];
+  const kinds = readKinds(reading, fields, at);
+  const outcome = reading.oneOf(fields['outcome'], `${at}/outcome`, EVIDENCE_OUTCOMES);
+  const basis = reading.oneOf(fields['basis'], `${at}/basis`, EVIDENCE_BASES);
+  const issuerRole = reading.oneOf(fields['issuerRole'], `${at}/issuerRole`, ISSUER_ROLES);
+  const validFrom = reading.where(
+    fields['validFrom'],
+    `${at}/validFrom`,
+    isDay,
+    'evidence-validFrom',
+    'an existing calendar day, YYYY-MM-DD',
+  );
+  if (validFrom !== undefined && validFrom > addDays(context.today, 1)) {
+    reading.refuse(`${at}/validFrom`, 'evidence-validFrom', 'must be the date on the document, not one to come');
+  }
+  if (basis !== undefined && issuerRole !== undefined) checkBasis(reading, basis, issuerRole, at, context);
+  // Any physician's warning against the journey is heard; that it is safe takes a specialist.
+  const isHeard = (kind: EvidenceKind): boolean => kind === 'EV-35' && issuerRole === 'physician' && outcome === 'adverse';
+  const foreign = issuerRole === undefined ? [] : kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(issuerRole) && !isHeard(kind));
+  for (const kind of foreign) {
+    reading.refuse(`${at}/issuerRole`, 'evidence-issuerRole', `must be ${EVIDENCE_ISSUERS[kind].join(' or ')} for ${kind}`);
+  }
+  // A note on paper has an author nobody can tell from the proposer: it is written in the senior officer's own account.
+  if (kinds.includes('EV-34') && foreign.length === 0 && basis !== undefined && basis !== 'issued') {
+    reading.refuse(
+      `${at}/basis`,
+      'evidence-basis',
+      'must be issued for EV-34: a senior note is written by a senior officer, in the own account',
+    );
+  }
+  const safeguards = readSafeguards(reading, kinds, fields['safeguards'], `${at}/safeguards`);
+  const issuer = reading.field(fields, 'issuer', at, (entry, where) => readIssuer(reading, entry, where, issuerRole));
+  const persons = reading.field(fields, 'persons', at, (list, where) =>
+    reading.list(list, where, 40, (name, each) =>
+      reading.where(name, each, isPersonName, 'evidence-persons', 'a person key or reference')?.toLowerCase(),
+    ),
+  );
+  const document = reading.field(fields, 'document', at, (text, where) => reading.text(text, where, 200));
+  if (outcome === undefined || basis === undefined || issuerRole === undefined || validFrom === undefined) return [];
+  return kinds.flatMap((kind) => {
+    const validUntil = endOf(reading, kind, validFrom, fields['validUntil'], at, context);
+    if (validUntil === undefined) return [];
+    return {
+      kind,
+      outcome,
+      basis,
+      issuerRole,
+      validFrom,
+      validUntil,
+      ...(issuer === undefined ? {} : { issuer }),
+      ...(safeguards === undefined || kind !== 'EV-34' ? {} : { safeguards }),
+      ...(persons === undefined || persons.length === 0 ? {} : { persons }),
+      ...(document === undefined ? {} : { document }),
+    };
+  });
+}
+
+/** What one prepares and another submits is recorded as the word of the second: under that name its author could decide on her own note. */
+export function refuseSeniorNotes(reading: FieldReading, evidence: readonly EvidenceInput[]): void {
+  if (evidence.some(({ kind }) => kind === 'EV-34'))
+    reading.refuse('/evidence', 'evidence-kind', 'must hold no senior note (EV-34): that is written once the return is registered');
+}
+
+/** Evidence records of a request, each kind of a document a record of its own. */
+export function readEvidence(reading: FieldReading, value: unknown, at: string, context: EvidenceContext): EvidenceInput[] {
+  const evidence = (reading.list(value, at, MAX_EVIDENCE, (record, where) => readRecord(reading, record, where, context)) ?? []).flat();
+  if (evidence.length > MAX_EVIDENCE) reading.refuse(at, 'array-max-size', `must hold at most ${String(MAX_EVIDENCE)} records`);
+  return evidence;
+}

@@ -1,0 +1,150 @@
+import type { CodedPerson, EvidenceRecord, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import type { Doubt } from '../evidence/consent-doubts.js';
+import type { KeptEvidence } from '../evidence/evidence-on-file.js';
+import type { NewDanger, Situated } from '../evidence/new-risks.js';
+import { DOUBTS_SO_FAR, MADE_FOR, NEW_DANGERS, ONCE_KNOWN, ONCE_OTHERWISE } from '../evidence/revision-history-sql.js';
+
+/** The current revision as it is stored: sealed parts as they are. */
+export interface StoredCase extends Situated {
+  readonly persons: readonly CodedPerson[];
+  readonly travelWindow: TravelWindow | null;
+  readonly addedServices: readonly ServiceCode[];
+  readonly excludedPlaces: readonly string[];
+  /** Of the first file of the person. */
+  readonly submittedOn: string;
+  readonly evidence: readonly KeptEvidence[];
+  readonly evidenceEnds: Readonly<Record<string, string | null>>;
+  readonly newDangers: readonly NewDanger[];
+  readonly doubts: readonly Doubt[];
+  readonly disclosedBefore: boolean;
+  /** Whether anything was ever sealed, and is not erased. */
+  readonly isSealed: boolean;
+  readonly identities: readonly {
+    readonly personRef: string;
+    readonly sealed: Buffer;
+    readonly firstNames: Buffer | null;
+    readonly formerNumbers: Buffer | null;
+  }[];
+  readonly disclosure: { readonly revision: number; readonly sealed: Buffer } | null;
+}
+
+interface Row {
+  return_id: string;
+  facts: Facts;
+  persons: CodedPerson[];
+  window_earliest: string | null;
+  window_latest: string | null;
+  added_services: ServiceCode[];
+  excluded_places: string[];
+  submitted_on: string;
+  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
+  evidence_ends: StoredCase['evidenceEnds'];
+  new_dangers: NewDanger[];
+  once_otherwise: Situated['onceOtherwise'];
+  once_known: Situated['onceKnown'];
+  doubts: Doubt[];
+  disclosed_before: boolean;
+  is_sealed: boolean;
+  identities: { personRef: string; sealed: string; firstNames: string | null; formerNumbers: string | null }[] | null;
+  disclosure_revision: number | null;
+  disclosure: Buffer | null;
+}
+
+interface EvidenceRow {
+  kind: EvidenceRecord['kind'];
+  outcome: EvidenceRecord['outcome'];
+  basis: EvidenceRecord['basis'];
+  issuerRole: EvidenceRecord['issuerRole'];
+  validFrom: string;
+  validUntil: string | null;
+  safeguards: string[] | null;
+  persons: string[] | null;
+  writtenAt: string | null;
+}
+
+/** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
+const ABOUT = `coalesce(to_jsonb(nullif(e.persons, '{}')), nullif(jsonb_path_query_array(filed.persons, '$[*].personRef'), '[]'))`;
+
+/** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
+const CURRENT = `
+  SELECT p.return_id, v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places, v.evidence_ends,
+         to_char(process_started_at(p.return_id) AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
+         (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
+                   'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
+                   'safeguards', e.safeguards, 'persons', e.persons, 'about', ${ABOUT}, ${MADE_FOR},
+                   'writtenAt', CASE WHEN e.kind = 'EV-34' OR e.kind = 'EV-01' AND e.valid_from > (filed.recorded_at AT TIME ZONE 'UTC')::date
+                     THEN to_char(filed.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') END,
+                   'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date),
+                   'foundAmong', CASE WHEN e.outcome = 'adverse' THEN filed.persons END)
+                 ORDER BY e.revision, e.evidence_id)
+            FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
+           WHERE e.return_id = p.return_id
+             AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
+         ${NEW_DANGERS} AS new_dangers, ARRAY(${ONCE_OTHERWISE}) AS once_otherwise, ARRAY(${ONCE_KNOWN}) AS once_known, ${DOUBTS_SO_FAR} AS doubts,
+         disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
+         (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
+                   'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
+            FROM person_identity i WHERE i.return_id = p.return_id) AS identities,
+         d.revision AS disclosure_revision, d.sealed AS disclosure
+    FROM planned_return p
+    JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
+    LEFT JOIN case_key k ON k.return_id = p.return_id
+    LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = p.return_id
+                        ORDER BY x.revision DESC LIMIT 1) d ON true`;
+
+function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: NonNullable<Row['evidence']>[number]): KeptEvidence {
+  return {
+    ...record,
+    evidenceId,
+    ...(safeguards === null ? {} : { safeguards }),
+    ...(persons === null ? {} : { persons }),
+    ...(writtenAt === null ? {} : { writtenAt }),
+  };
+}
+
+export async function loadCurrentCase(tx: Tx, returnId: string): Promise<StoredCase | undefined> {
+  const [row] = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = $1`, [returnId]);
+  return row && storedCaseOf(row);
+}
+
+export async function loadCurrentCases(tx: Tx, returnIds: readonly string[]): Promise<Map<string, StoredCase>> {
+  const rows = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = ANY ($1)`, [returnIds]);
+  return new Map(rows.map((row) => [row.return_id, storedCaseOf(row)]));
+}
+
+function storedCaseOf(row: Row): StoredCase {
+  const { window_earliest: earliest, window_latest: latest } = row;
+  return {
+    facts: row.facts,
+    persons: row.persons,
+    travelWindow: earliest === null || latest === null ? null : { earliest, latest },
+    addedServices: row.added_services,
+    excludedPlaces: row.excluded_places,
+    submittedOn: row.submitted_on,
+    evidence: (row.evidence ?? []).map(evidenceOf),
+    evidenceEnds: row.evidence_ends,
+    newDangers: row.new_dangers,
+    onceOtherwise: row.once_otherwise,
+    onceKnown: row.once_known,
+    doubts: row.doubts,
+    disclosedBefore: row.disclosed_before,
+    isSealed: row.is_sealed,
+    identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, formerNumbers }) => ({
+      personRef,
+      sealed: Buffer.from(sealed, 'base64'),
+      firstNames: firstNames === null ? null : Buffer.from(firstNames, 'base64'),
+      formerNumbers: formerNumbers === null ? null : Buffer.from(formerNumbers, 'base64'),
+    })),
+    disclosure:
+      row.disclosure === null || row.disclosure_revision === null ? null : { revision: row.disclosure_revision, sealed: row.disclosure },
+  };
+}
+
+/** Why the present places of risk are such, where somebody said it. */
+export function sealedReasons(tx: Tx, returnId: string): Promise<{ id: string; place: string; sealed: Buffer }[]> {
+  return tx.query(
+    'SELECT place_of_risk_id AS id, place_id AS place, sealed FROM place_of_risk WHERE return_id = $1 AND removed_by IS NULL AND sealed IS NOT NULL',
+    [returnId],
+  );
+}

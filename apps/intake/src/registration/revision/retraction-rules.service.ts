@@ -1,0 +1,78 @@
+import { mayDoPart } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
+import { Problem } from '@safeguard/platform';
+import { evidenceRetractionRefusal } from '../evidence/evidence-retraction.js';
+import type { RecordOrigin } from '../evidence/evidence-retraction.js';
+import { keepsName } from '../../person/facts/same-person.js';
+import type { OpenedCase } from './case-file.service.js';
+import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import { newcomers, personsLeftOut } from './next-revision.js';
+import type { NextRevision } from './next-revision.js';
+import type { ReturnPatch } from './read-patch.js';
+import { originsOf } from './statement-authors.queries.js';
+
+export const AUTHORITY: readonly string[] = ['officer', 'senior-officer'];
+
+export function refuseTakingBack({ userId, organisation, roles }: Caller, standing: CaseStanding, origins: readonly RecordOrigin[]): void {
+  const isAuthority = organisation === standing.organisation && roles.some((role) => AUTHORITY.includes(role));
+  const isSenior = mayDoPart('take-finding-back', roles);
+  for (const origin of origins) {
+    const refusal = evidenceRetractionRefusal(origin, { userId, organisation, isAuthority, isSenior });
+    const { evidenceId } = origin;
+    if (refusal === 'not-own-side') throw new Problem('not-own-side', 403, 'Whoever recorded it takes it back.', { evidenceId });
+    if (refusal === 'senior-required')
+      throw new Problem('senior-required', 403, 'A senior officer takes back an adverse finding.', { evidenceId });
+  }
+}
+
+/** Those of these records that somebody beside the authority could take back, so that nothing is offered that would be refused. */
+export async function evidenceOfOutsider(
+  tx: Tx,
+  { userId, organisation }: Caller,
+  returnId: string,
+  records: readonly { readonly evidenceId: string }[],
+): Promise<string[]> {
+  const by = { userId, organisation, isAuthority: false, isSenior: false };
+  const ids = records.map(({ evidenceId }) => evidenceId);
+  const origins = await originsOf(tx, returnId, ids);
+  return origins.filter((origin) => evidenceRetractionRefusal(origin, by) === null).map(({ evidenceId }) => evidenceId);
+}
+
+/**
+ * Whoever is taken off a return takes safeguards along (a child its determination): a senior officer answers for it. So for a name that
+ * makes somebody else of a person on file. It cannot be undone, so it is not done for whoever meant a correction only.
+ */
+export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, next: NextRevision, { correctionOnly }: ReturnPatch): void {
+  const persons = personsLeftOut(opened.file, next);
+  if (persons.length > 0 && !mayDoPart('leave-somebody-out', caller.roles))
+    throw new Problem('senior-required', 403, 'A senior officer takes persons off a return, or puts somebody else in their place.', {
+      persons,
+    });
+  if (persons.length > 0 && correctionOnly === true)
+    throw new Problem('another-person', 409, 'This is more than a correction: papers and consents would count no more.', { persons });
+}
+
+/** Who was stopped, or missed at the arrival, may never arrive. */
+function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseStanding): boolean {
+  if (stored.state !== 'departed' || departure === null || halts.includes('stop') || halts.includes('person-missing')) return false;
+  return !arrivals.some(({ kind, at }) => kind === 'missed' && at >= departure.departedAt);
+}
+
+/**
+ * `correction-on-the-way` 409: as another person she has agreed to nothing and cannot be asked, so the partner who waits would lose her
+ * name and flight. That somebody of another name has left is heard.
+ */
+export function refuseCorrectionOnTheWay(standing: CaseStanding, { file }: OpenedCase, next: NextRevision): void {
+  if (!isTravellingAsPlanned(standing)) return;
+  const persons = personsLeftOut(file, next).filter((gone) =>
+    newcomers(file, next).some(({ input }) => keepsName(file.identities.get(gone), input.identity)),
+  );
+  if (persons.length > 0)
+    throw new Problem(
+      'correction-on-the-way',
+      409,
+      'Correct this after the arrival. If the wrong person left, or a child, stop the return now.',
+      { persons },
+    );
+}

@@ -1,0 +1,42 @@
+import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
+import type { DerivedState } from '../../case/state/return-state.js';
+import { routeRefusals } from './route.js';
+import type { ReviewedPlan, Route, RouteRefusal } from './route.js';
+
+export type JourneyRefusal = 'not-before-departure' | 'unfit-to-travel' | RouteRefusal;
+
+/**
+ * Why this journey cannot serve this return, or null. On the reviewed way and inside the travel window it moves freely; elsewhere support,
+ * evidence and the decision were given for another way or other days, so the plan is revised first (domain reference 3.3). An unfit person
+ * gets no date (3.4).
+ */
+export function journeyRefusal(
+  route: Route | null,
+  plan: ReviewedPlan,
+  { state }: Pick<DerivedState, 'state'>,
+  fitness: readonly string[],
+): JourneyRefusal | null {
+  if (!isBeforeDeparture(state)) return 'not-before-departure';
+  if (fitness.includes('unfit')) return 'unfit-to-travel';
+  return routeRefusals(route, plan)[0] ?? null;
+}
+
+/** As the API says it. */
+export const REFUSALS = {
+  'not-before-departure': { slug: 'not-before-departure', status: 409, detail: 'A journey is planned before departure only.' },
+  'outside-window': {
+    slug: 'outside-window',
+    status: 409,
+    detail: 'The journey lies outside the travel window, by local days or by its departure in UTC. Revise the window first.',
+  },
+  'way-not-reviewed': {
+    slug: 'way-not-reviewed',
+    status: 409,
+    detail: 'The journey ends or passes where nobody looked whether it is safe. Revise the destination or the countries of transit first.',
+  },
+  'unfit-to-travel': {
+    slug: 'unfit-to-travel',
+    status: 409,
+    detail: 'No date is set while somebody of the return is unfit to travel (T-03).',
+  },
+} as const satisfies Record<JourneyRefusal, { slug: string; status: number; detail: string }>;

@@ -1,0 +1,37 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID, MaxLength } from 'class-validator';
+import { ActDto } from '../../case/act/act.dto.js';
+import { RECHECK_KINDS } from './recheck-kind.js';
+import type { RecheckKind } from './recheck-kind.js';
+
+export const RECHECK_OUTCOMES = ['holds', 'fails'] as const;
+export type RecheckOutcome = (typeof RECHECK_OUTCOMES)[number];
+
+export class RecheckDto extends ActDto {
+  @ApiProperty({ enum: RECHECK_KINDS })
+  @IsIn(RECHECK_KINDS)
+  kind!: RecheckKind;
+
+  /** `fails`: the consent was taken back, the person is not fit, an order was made, a paper or the plan changed, a partner's condition cannot be met. */
+  @ApiProperty({ enum: RECHECK_OUTCOMES })
+  @IsIn(RECHECK_OUTCOMES)
+  outcome!: RecheckOutcome;
+
+  /** The person checked, where the return has several (fitness, papers); left out: everybody of the return. */
+  @ApiPropertyOptional({ format: 'uuid' })
+  @IsOptional()
+  @IsUUID()
+  personRef?: string;
+
+  @ApiPropertyOptional({
+    type: [String],
+    maxItems: 100,
+    description: 'Each journey as it was read, `journeyId:version`: 412 unless the return has exactly these. Never asked of `fails`.',
+  })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(100)
+  @IsString({ each: true })
+  @MaxLength(50, { each: true })
+  readJourneys?: string[];
+}
