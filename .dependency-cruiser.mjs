@@ -7,6 +7,7 @@ const ROLES =
 /** Top-level folders of an application, lowest first. */
 const LAYERS = {
   console: ['shared', 'countries', 'cases', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
+  intake: ['rules', 'vault', 'person', 'case', 'registration', 'documents', 'decision', 'travel', 'casework', 'oversight', 'privacy'],
 };
 
 /** A layer imports only itself and the layers below it; every top-level folder is a layer. */
@@ -14,9 +15,17 @@ const layerRules = (app, layers) => [
   ...layers.slice(0, -1).map((layer, at) => ({
     name: `${app}-${layer}-imports-downwards`,
     severity: 'error',
-    from: { path: `^apps/${app}/src/${layer}/` },
+    // A service's spec starts the whole service, and may drive any part of it.
+    from: { path: `^apps/${app}/src/${layer}/`, ...(app === 'console' ? {} : { pathNot: '\\.spec\\.ts$' }) },
     to: { path: `^apps/${app}/src/(${layers.slice(at + 1).join('|')})/` },
   })),
+  {
+    name: `${app}-storage-is-private`,
+    comment: "Entities and queries belong to their feature folder. Only those directly in a layer's folder serve the whole layer.",
+    severity: 'error',
+    from: { path: `^apps/${app}/src/([^/]+)/([^/]+)/`, pathNot: '\\.spec\\.ts$' },
+    to: { path: `^apps/${app}/src/$1/[^/]+/.*${STORAGE}`, pathNot: `^apps/${app}/src/$1/$2/` },
+  },
   {
     name: `${app}-folders-are-layers`,
     comment: 'Put the folder inside a layer, or add it to LAYERS.',

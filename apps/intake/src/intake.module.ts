@@ -5,31 +5,24 @@ import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { MessagingModule } from '@safeguard/messaging';
 import { PersistenceModule } from '@safeguard/persistence';
 import { registerConstraintProblems } from '@safeguard/platform';
-import { HumanActsModule } from './case/act/human-acts.module.js';
-import { ArrivalModule } from './case/projections/arrival/arrival.module.js';
-import { BlindIndexModule } from './registration/blind-index/blind-index.module.js';
-import { CalendarModule } from './case/calendar/calendar.module.js';
+import { TracingEnd } from './case/act/case-act.service.js';
+import { CaseModule } from './case/case.module.js';
+import { authoritiesOf } from './case/state/authorities.queries.js';
+import { CaseworkModule } from './casework/casework.module.js';
 import { CONSTRAINT_PROBLEMS } from './constraint-problems.js';
-import { OversightModule } from './oversight/document-sample/oversight.module.js';
-import { DueModule } from './case/due/due.module.js';
+import { DecisionModule } from './decision/decision.module.js';
+import { DocumentsModule } from './documents/documents.module.js';
 import { ENTITIES } from './entities.js';
-import { ErasureModule } from './privacy/erasure/erasure.module.js';
+import { IntakeConfig } from './intake.config.js';
+import { OversightModule } from './oversight/oversight.module.js';
 import { erasedAmong } from './privacy/erasure/erasure.queries.js';
 import { outlastsErasure } from './privacy/erasure/outlasts-erasure.js';
-import { EvidenceFileModule } from './documents/evidence-file/evidence-file.module.js';
-import { EvidenceRequestModule } from './documents/evidence-request/evidence-request.module.js';
-import { HandoverModule } from './travel/handover/handover.module.js';
-import { IdentityVaultModule } from './vault/identity-vault/identity-vault.module.js';
-import { ImportsModule } from './casework/imports/imports.module.js';
-import { IntakeConfig } from './intake.config.js';
-import { KeyStoreModule } from './vault/key-store/key-store.module.js';
-import { authoritiesOf } from './case/state/authorities.queries.js';
-import { RegistrationModule } from './registration/create/registration.module.js';
-import { RiskReviewModule } from './case/projections/risk-review/risk-review.module.js';
+import { PrivacyModule } from './privacy/privacy.module.js';
+import { RegistrationModule } from './registration/registration.module.js';
+import { TracingEndService } from './registration/service-choice/tracing-end.service.js';
 import { PROCESS_RULES } from './rules/process-rules.js';
-import { StatisticsModule } from './oversight/statistics/statistics.module.js';
-import { SubjectExportModule } from './privacy/subject-export/subject-export.module.js';
-import { SupportModule } from './case/projections/support/support.module.js';
+import { TravelModule } from './travel/travel.module.js';
+import { VaultModule } from './vault/vault.module.js';
 
 @Module({})
 export class IntakeModule implements OnModuleInit {
@@ -39,9 +32,9 @@ export class IntakeModule implements OnModuleInit {
 
   static forRoot(config: IntakeConfig): DynamicModule {
     registerConstraintProblems(CONSTRAINT_PROBLEMS);
-    const files = EvidenceFileModule.forRoot(config);
     return {
       module: IntakeModule,
+      global: true,
       imports: [
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
@@ -56,26 +49,22 @@ export class IntakeModule implements OnModuleInit {
           outlastsErasure,
         }),
         AuditLogModule.forRoot({ service: 'intake', config, sequencer: 'worker' }),
-        KeyStoreModule.forRoot(config),
-        IdentityVaultModule,
-        BlindIndexModule,
+        VaultModule.forRoot(config),
+        CaseModule,
         RegistrationModule,
-        files,
-        EvidenceRequestModule.with(files),
-        OversightModule.with(files),
-        ImportsModule,
-        RiskReviewModule,
-        SupportModule,
-        ArrivalModule,
-        CalendarModule,
-        DueModule,
-        HumanActsModule,
-        HandoverModule,
-        ErasureModule,
-        StatisticsModule,
-        SubjectExportModule.with(files),
+        DocumentsModule,
+        DecisionModule,
+        TravelModule,
+        CaseworkModule,
+        OversightModule,
+        PrivacyModule,
       ],
-      providers: [{ provide: IntakeConfig, useValue: config }],
+      providers: [
+        { provide: IntakeConfig, useValue: config },
+        // The case layer declares this, and the registration layer above it implements it.
+        { provide: TracingEnd, useExisting: TracingEndService },
+      ],
+      exports: [IntakeConfig, TracingEnd],
     };
   }
 }

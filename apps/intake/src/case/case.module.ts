@@ -1,0 +1,38 @@
+import { Module } from '@nestjs/common';
+import { ActService } from './act/act.service.js';
+import { CaseActService } from './act/case-act.service.js';
+import { CalendarConsumer } from './calendar/calendar.consumer.js';
+import { CalendarService } from './calendar/calendar.service.js';
+import { DueService } from './due/due.service.js';
+import { DueWorker } from './due/due.worker.js';
+import { AnswerService } from './projections/answer.service.js';
+import { ArrivalConsumer } from './projections/arrival/arrival.consumer.js';
+import { ArrivalService } from './projections/arrival/arrival.service.js';
+import { ApprovalCountResponder } from './projections/risk-review/approval-count.responder.js';
+import { ReviewReasonsController } from './projections/risk-review/reasons.controller.js';
+import { ReviewReasonsService } from './projections/risk-review/reasons.service.js';
+import { RiskReviewConsumer } from './projections/risk-review/risk-review.consumer.js';
+import { RiskReviewService } from './projections/risk-review/risk-review.service.js';
+import { SupportConsumer } from './projections/support/support.consumer.js';
+import { SupportService } from './projections/support/support.service.js';
+import { CaseStateService } from './state/case-state.service.js';
+
+/** Layer 3: the state of a case, the frame of every case action, and what other services report. */
+@Module({
+  controllers: [ApprovalCountResponder, ArrivalConsumer, CalendarConsumer, ReviewReasonsController, RiskReviewConsumer, SupportConsumer],
+  providers: [
+    ActService,
+    AnswerService,
+    ArrivalService,
+    CalendarService,
+    CaseActService,
+    CaseStateService,
+    DueService,
+    DueWorker,
+    ReviewReasonsService,
+    RiskReviewService,
+    SupportService,
+  ],
+  exports: [ActService, CaseActService, CaseStateService, SupportService],
+})
+export class CaseModule {}

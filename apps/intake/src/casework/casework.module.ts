@@ -1,0 +1,61 @@
+import { Module } from '@nestjs/common';
+import { APP_INTERCEPTOR } from '@nestjs/core';
+import { CaseModule } from '../case/case.module.js';
+import { DecisionModule } from '../decision/decision.module.js';
+import { RegistrationModule } from '../registration/registration.module.js';
+import { TravelModule } from '../travel/travel.module.js';
+import { AccountConsumer } from './assignment/account.consumer.js';
+import { AccountController } from './assignment/account.controller.js';
+import { AccountInterceptor } from './assignment/account.interceptor.js';
+import { AccountService } from './assignment/account.service.js';
+import { AssignmentController } from './assignment/assignment.controller.js';
+import { AssignmentService } from './assignment/assignment.service.js';
+import { ImportApplicationService } from './imports/import-application.service.js';
+import { ImportPreviewService } from './imports/import-preview.service.js';
+import { ImportController } from './imports/import.controller.js';
+import { ImportWorker } from './imports/import.worker.js';
+import { WaitingRows } from './imports/waiting-rows.service.js';
+import { JobStore } from './jobs/job-store.service.js';
+import { JobController } from './jobs/job.controller.js';
+import { RetractionController } from './retraction/retraction.controller.js';
+import { RetractionService } from './retraction/retraction.service.js';
+import { PlannedReturnController } from './returns/planned-return.controller.js';
+import { ReturnListService } from './returns/return-list.service.js';
+import { ReturnViewService } from './returns/return-view.service.js';
+import { TimelineController } from './timeline/timeline.controller.js';
+import { TimelineService } from './timeline/timeline.service.js';
+import { WorklistController } from './worklist/worklist.controller.js';
+import { WorklistService } from './worklist/worklist.service.js';
+
+/** Layer 8: reading and listing returns, assignment, retraction and imports. */
+@Module({
+  imports: [CaseModule, RegistrationModule, DecisionModule, TravelModule],
+  controllers: [
+    AccountConsumer,
+    AccountController,
+    AssignmentController,
+    ImportController,
+    JobController,
+    PlannedReturnController,
+    RetractionController,
+    TimelineController,
+    WorklistController,
+  ],
+  providers: [
+    AccountService,
+    AssignmentService,
+    ImportApplicationService,
+    ImportPreviewService,
+    ImportWorker,
+    JobStore,
+    RetractionService,
+    ReturnListService,
+    ReturnViewService,
+    TimelineService,
+    WaitingRows,
+    WorklistService,
+    { provide: APP_INTERCEPTOR, useClass: AccountInterceptor },
+  ],
+  exports: [ReturnViewService, TimelineService],
+})
+export class CaseworkModule {}

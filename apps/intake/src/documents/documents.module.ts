@@ -1,0 +1,64 @@
+import { Module } from '@nestjs/common';
+import { Transactions, transactionsToken } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { CaseModule } from '../case/case.module.js';
+import { IntakeConfig } from '../intake.config.js';
+import { RegistrationModule } from '../registration/registration.module.js';
+import { IdentityVault } from '../vault/identity-vault/identity-vault.service.js';
+import { CaseVaults } from './evidence-file/case-vaults.service.js';
+import { EvidenceFileController } from './evidence-file/evidence-file.controller.js';
+import { EvidenceFileService } from './evidence-file/evidence-file.service.js';
+import { FileUpkeep } from './evidence-file/file-maintenance.service.js';
+import { FileUpkeepWorker } from './evidence-file/file-maintenance.worker.js';
+import { FileStore } from './evidence-file/file-store.js';
+import { storeOf } from './evidence-file/file-store.loader.js';
+import { ReceivedFiles } from './evidence-file/received-files.service.js';
+import { VirusScanner } from './evidence-file/virus-scanner.client.js';
+import { AskedPartnerService } from './evidence-request/asked-partner.service.js';
+import { EvidenceLetterConsumer } from './evidence-request/evidence-letter.consumer.js';
+import { EvidenceLetterService } from './evidence-request/evidence-letter.service.js';
+import { EvidenceLinkController } from './evidence-request/evidence-link.controller.js';
+import { EvidenceRequestList } from './evidence-request/evidence-request-list.service.js';
+import { EvidenceRequestController } from './evidence-request/evidence-request.controller.js';
+import { EvidenceRequestService } from './evidence-request/evidence-request.service.js';
+import { LinkedAnswerService } from './evidence-request/linked-answer.service.js';
+import { SignedLinks } from './evidence-request/signed-links.service.js';
+
+/** Layer 5: evidence files, and evidence requested from outside by link. */
+@Module({
+  imports: [CaseModule, RegistrationModule],
+  controllers: [EvidenceFileController, EvidenceLetterConsumer, EvidenceLinkController, EvidenceRequestController],
+  providers: [
+    AskedPartnerService,
+    CaseVaults,
+    EvidenceFileService,
+    EvidenceLetterService,
+    EvidenceRequestList,
+    EvidenceRequestService,
+    FileUpkeepWorker,
+    LinkedAnswerService,
+    SignedLinks,
+    { provide: FileStore, inject: [IntakeConfig], useFactory: storeOf },
+    {
+      provide: FileUpkeep,
+      inject: [IntakeConfig, FileStore, transactionsToken('worker'), Clock],
+      useFactory: (config: IntakeConfig, store: FileStore, transactions: Transactions, clock: Clock) =>
+        new FileUpkeep(config.INTAKE_FILES_FOLDER, store, transactions, clock),
+    },
+    {
+      provide: ReceivedFiles,
+      inject: [IntakeConfig, FileStore, VirusScanner, Transactions, IdentityVault, Clock],
+      useFactory: (
+        config: IntakeConfig,
+        store: FileStore,
+        scanner: VirusScanner,
+        transactions: Transactions,
+        vault: IdentityVault,
+        clock: Clock,
+      ) => new ReceivedFiles(config.INTAKE_FILES_FOLDER, store, scanner, transactions, vault, clock),
+    },
+    { provide: VirusScanner, inject: [IntakeConfig], useFactory: (config: IntakeConfig) => new VirusScanner(config.INTAKE_CLAMD) },
+  ],
+  exports: [CaseVaults, EvidenceFileService, ReceivedFiles],
+})
+export class DocumentsModule {}

@@ -1,0 +1,67 @@
+import { Module } from '@nestjs/common';
+import { CaseModule } from '../case/case.module.js';
+import { AccessService } from './access/access.service.js';
+import { BlindIndexService } from './blind-index/blind-index.service.js';
+import { BlindIndexWorker } from './blind-index/blind-index.worker.js';
+import { ConsentService } from './consent/consent.service.js';
+import { EndedVisitsService } from './consent/ended-visits.service.js';
+import { EndedVisitsWorker } from './consent/ended-visits.worker.js';
+import { PersonController } from './consent/person.controller.js';
+import { RegistrationService } from './create/registration.service.js';
+import { DraftService } from './draft/draft.service.js';
+import { EvidenceController } from './evidence/evidence.controller.js';
+import { ExternalReferenceController } from './external-reference/external-reference.controller.js';
+import { ExternalReferenceService } from './external-reference/external-reference.service.js';
+import { AgeingService } from './revision/ageing.service.js';
+import { AgeingWorker } from './revision/ageing.worker.js';
+import { CaseFileService } from './revision/case-file.service.js';
+import { BareRevisionService } from './revision/refusal-revision.service.js';
+import { RevisionRecordService } from './revision/revision-record.service.js';
+import { RevisionService } from './revision/revision.service.js';
+import { SecondLookService } from './same-person/duplicate-rescan.service.js';
+import { PartnerBarredConsumer } from './same-person/partner-barred.consumer.js';
+import { RelatedCasesService } from './same-person/related-cases.service.js';
+import { SamePersonController } from './same-person/same-person.controller.js';
+import { SamePersonService } from './same-person/same-person.service.js';
+import { SamePersonWorker } from './same-person/same-person.worker.js';
+import { ServiceChoiceController } from './service-choice/service-choice.controller.js';
+import { ServiceChoiceService } from './service-choice/service-choice.service.js';
+import { TracingEndService } from './service-choice/tracing-end.service.js';
+
+/** Layer 4: registering and revising a return, its evidence, consents and linked cases. */
+@Module({
+  imports: [CaseModule],
+  controllers: [
+    EvidenceController,
+    ExternalReferenceController,
+    PartnerBarredConsumer,
+    PersonController,
+    SamePersonController,
+    ServiceChoiceController,
+  ],
+  providers: [
+    AccessService,
+    AgeingService,
+    AgeingWorker,
+    BareRevisionService,
+    BlindIndexService,
+    BlindIndexWorker,
+    CaseFileService,
+    ConsentService,
+    DraftService,
+    EndedVisitsService,
+    EndedVisitsWorker,
+    ExternalReferenceService,
+    RegistrationService,
+    RelatedCasesService,
+    RevisionRecordService,
+    RevisionService,
+    SamePersonService,
+    SamePersonWorker,
+    SecondLookService,
+    ServiceChoiceService,
+    TracingEndService,
+  ],
+  exports: [AgeingService, CaseFileService, DraftService, RegistrationService, RelatedCasesService, RevisionService, TracingEndService],
+})
+export class RegistrationModule {}

@@ -1,0 +1,55 @@
+import { Module } from '@nestjs/common';
+import { CaseModule } from '../case/case.module.js';
+import { DecisionModule } from '../decision/decision.module.js';
+import { RegistrationModule } from '../registration/registration.module.js';
+import { ClosingController } from './closing/closing.controller.js';
+import { ClosingService } from './closing/closing.service.js';
+import { AfterDepartureService } from './departure/after-departure.service.js';
+import { DepartureProspectService } from './departure/departure-prospect.service.js';
+import { DepartureController } from './departure/departure.controller.js';
+import { DepartureService } from './departure/departure.service.js';
+import { FamilyService } from './departure/family.service.js';
+import { EmergencyAccessController } from './emergency-access/emergency-access.controller.js';
+import { EmergencyAccessService } from './emergency-access/emergency-access.service.js';
+import { HandoverController } from './handover/handover.controller.js';
+import { HandoverService } from './handover/handover.service.js';
+import { JourneyNoticeService } from './journey/journey-notice.service.js';
+import { JourneyPlanningService } from './journey/journey-planning.service.js';
+import { JourneyController } from './journey/journey.controller.js';
+import { JourneyService } from './journey/journey.service.js';
+import { LetterService } from './notified/letter.service.js';
+import { NotifiedController } from './notified/notified.controller.js';
+import { NotifiedService } from './notified/notified.service.js';
+import { RecheckController } from './recheck/recheck.controller.js';
+import { RecheckService } from './recheck/recheck.service.js';
+
+/** Layer 7: from the notification of a decision to departure, handover and closing. */
+@Module({
+  imports: [CaseModule, RegistrationModule, DecisionModule],
+  controllers: [
+    ClosingController,
+    DepartureController,
+    EmergencyAccessController,
+    HandoverController,
+    JourneyController,
+    NotifiedController,
+    RecheckController,
+  ],
+  providers: [
+    AfterDepartureService,
+    ClosingService,
+    DepartureProspectService,
+    DepartureService,
+    EmergencyAccessService,
+    FamilyService,
+    HandoverService,
+    JourneyNoticeService,
+    JourneyPlanningService,
+    JourneyService,
+    LetterService,
+    NotifiedService,
+    RecheckService,
+  ],
+  exports: [JourneyService],
+})
+export class TravelModule {}
