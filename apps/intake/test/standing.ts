@@ -4,7 +4,7 @@ import type { Notification } from '../src/travel/departure/departure-obstacles.j
 import { daysToObject } from '../src/travel/notified/objection-window.js';
 import type {
   Approval,
-  CaseStanding,
+  CaseSnapshot,
   Confirmation,
   CurrentRevision,
   Decision,
@@ -138,7 +138,7 @@ export const OBJECTION: Objection = {
   resolution: null,
 };
 
-const registered = (): CaseStanding =>
+const registered = (): CaseSnapshot =>
   newCaseStanding({
     returnId: '00000000-0000-4000-8000-000000000001',
     caseRef: '00000000-0000-4000-8000-000000000002',
@@ -148,10 +148,10 @@ const registered = (): CaseStanding =>
   });
 
 /** Registered, and nobody has answered yet. */
-export const registeredCase = (differences: Partial<CaseStanding> = {}): CaseStanding => ({ ...registered(), ...differences });
+export const registeredCase = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot => ({ ...registered(), ...differences });
 
 /** V-0 of domain reference 12: reviewed, supported, ready for decision. */
-export const readyCase = (differences: Partial<CaseStanding> = {}): CaseStanding => ({
+export const readyCase = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot => ({
   ...registered(),
   review: REVIEW,
   supportRequest: { supportRequestId: '00000000-0000-4000-8000-00000000abcd', services: EIGHT, partnersAsked: 1 },
@@ -163,7 +163,7 @@ export const readyCase = (differences: Partial<CaseStanding> = {}): CaseStanding
 });
 
 /** V-0 approved by one officer. */
-export const approvedCase = (differences: Partial<CaseStanding> = {}): CaseStanding =>
+export const approvedCase = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot =>
   readyCase({ decisions: [FIRST], approval: APPROVAL, ...differences });
 
 export const reviewed = (differences: Partial<Review>): Review => ({ ...REVIEW, ...differences });

@@ -5,7 +5,7 @@ import { DecisionOutlookController } from './approval/decision-outlook.controlle
 import { DecisionOutlookService } from './approval/decision-outlook.service.js';
 import { DecisionController } from './approval/decision.controller.js';
 import { DecisionService } from './approval/decision.service.js';
-import { StandingService } from './approval/freshness.service.js';
+import { FreshnessService } from './approval/freshness.service.js';
 import { ReconfirmationService } from './approval/reconfirmation.service.js';
 import { LiftController } from './lift/lift.controller.js';
 import { LiftService } from './lift/lift.service.js';
@@ -40,11 +40,11 @@ import { WithdrawalService } from './withdrawal/withdrawal.service.js';
     ReconfirmationService,
     RestoreService,
     RestoreWorker,
-    StandingService,
+    FreshnessService,
     StopService,
     SuspensionService,
     WithdrawalService,
   ],
-  exports: [StandingService, StopService],
+  exports: [FreshnessService, StopService],
 })
 export class DecisionModule {}

@@ -8,8 +8,8 @@ import { IdentityVault } from '../vault/identity-vault/identity-vault.service.js
 import { CaseVaults } from './evidence-file/case-vaults.service.js';
 import { EvidenceFileController } from './evidence-file/evidence-file.controller.js';
 import { EvidenceFileService } from './evidence-file/evidence-file.service.js';
-import { FileUpkeep } from './evidence-file/file-maintenance.service.js';
-import { FileUpkeepWorker } from './evidence-file/file-maintenance.worker.js';
+import { FileMaintenance } from './evidence-file/file-maintenance.service.js';
+import { FileMaintenanceWorker } from './evidence-file/file-maintenance.worker.js';
 import { FileStore } from './evidence-file/file-store.js';
 import { storeOf } from './evidence-file/file-store.loader.js';
 import { ReceivedFiles } from './evidence-file/received-files.service.js';
@@ -35,15 +35,15 @@ import { SignedLinks } from './evidence-request/signed-links.service.js';
     EvidenceLetterService,
     EvidenceRequestList,
     EvidenceRequestService,
-    FileUpkeepWorker,
+    FileMaintenanceWorker,
     LinkedAnswerService,
     SignedLinks,
     { provide: FileStore, inject: [IntakeConfig], useFactory: storeOf },
     {
-      provide: FileUpkeep,
+      provide: FileMaintenance,
       inject: [IntakeConfig, FileStore, transactionsToken('worker'), Clock],
       useFactory: (config: IntakeConfig, store: FileStore, transactions: Transactions, clock: Clock) =>
-        new FileUpkeep(config.INTAKE_FILES_FOLDER, store, transactions, clock),
+        new FileMaintenance(config.INTAKE_FILES_FOLDER, store, transactions, clock),
     },
     {
       provide: ReceivedFiles,

@@ -15,10 +15,10 @@ import { ExternalReferenceService } from './external-reference/external-referenc
 import { AgeingService } from './revision/ageing.service.js';
 import { AgeingWorker } from './revision/ageing.worker.js';
 import { CaseFileService } from './revision/case-file.service.js';
-import { BareRevisionService } from './revision/refusal-revision.service.js';
+import { RefusalRevisionService } from './revision/refusal-revision.service.js';
 import { RevisionRecordService } from './revision/revision-record.service.js';
 import { RevisionService } from './revision/revision.service.js';
-import { SecondLookService } from './same-person/duplicate-rescan.service.js';
+import { DuplicateRescanService } from './same-person/duplicate-rescan.service.js';
 import { PartnerBarredConsumer } from './same-person/partner-barred.consumer.js';
 import { RelatedCasesService } from './same-person/related-cases.service.js';
 import { SamePersonController } from './same-person/same-person.controller.js';
@@ -43,7 +43,7 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
     AccessService,
     AgeingService,
     AgeingWorker,
-    BareRevisionService,
+    RefusalRevisionService,
     BlindIndexService,
     BlindIndexWorker,
     CaseFileService,
@@ -58,7 +58,7 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
     RevisionService,
     SamePersonService,
     SamePersonWorker,
-    SecondLookService,
+    DuplicateRescanService,
     ServiceChoiceService,
     TracingEndService,
   ],

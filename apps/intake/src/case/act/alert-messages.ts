@@ -1,6 +1,6 @@
 import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { audienceOf, countryFor } from '../state/state-change.js';
 
 export interface Raise {
@@ -27,7 +27,7 @@ const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
  * An alert that an act raises (domain reference 9). What follows from the record or the time is raised by the derivation of the
  * state; an act is over when it is recorded, so its alert ends by acknowledgement or by an act of its own.
  */
-export function raised(code: AlertCode, standing: CaseStanding, raise: Raise): AttentionRaised {
+export function raised(code: AlertCode, standing: CaseSnapshot, raise: Raise): AttentionRaised {
   const audience = raise.audience ?? audienceOf(code, standing);
   return messageOf(AttentionRaised, {
     code,
@@ -43,6 +43,6 @@ export function raised(code: AlertCode, standing: CaseStanding, raise: Raise): A
   });
 }
 
-export function cleared(code: AlertCode, standing: Pick<CaseStanding, 'caseRef'>, at: Date, subject?: string): AttentionCleared {
+export function cleared(code: AlertCode, standing: Pick<CaseSnapshot, 'caseRef'>, at: Date, subject?: string): AttentionCleared {
   return messageOf(AttentionCleared, { dedupeKey: keyOf(code, standing.caseRef, subject), at: at.toISOString() });
 }

@@ -1,17 +1,17 @@
 import { HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { arrivalOf, endOf } from '../state/return-state.js';
 import { expectedAt } from '../state/overdue-arrival.js';
 import { raised, thisTime } from './alert-messages.js';
 
 /** The hour from which AL-17 counts; null where it watches nothing. */
-function awaitedAt(standing: CaseStanding): Date | null {
+function awaitedAt(standing: CaseSnapshot): Date | null {
   if (endOf(standing) === 'closed' || arrivalOf(standing) !== null) return null;
   return standing.departure === null ? standing.bookedArrivalAt : expectedAt(standing.departure);
 }
 
-function howEnded(before: CaseStanding, after: CaseStanding, at: Date, hasJourneyLeft: boolean): string | null {
+function howEnded(before: CaseSnapshot, after: CaseSnapshot, at: Date, hasJourneyLeft: boolean): string | null {
   const [was, is] = [awaitedAt(before), awaitedAt(after)];
   if (was === null || arrivalOf(after) !== null) return null;
   if (before.departure !== null && after.departure === null) return 'departure-undone';
@@ -26,7 +26,7 @@ function howEnded(before: CaseStanding, after: CaseStanding, at: Date, hasJourne
  * AL-40. Once she may have left, one officer's word that she did not, or comes later, ends AL-17 although nobody else has seen her.
  * Judged by what an act did to the case, not by its kind: many have that effect. Nothing clears it; a monitor takes it on.
  */
-export function waitEnded(before: CaseStanding, after: CaseStanding, at: Date, { hasJourneyLeft = false } = {}): AttentionRaised[] {
+export function waitEnded(before: CaseSnapshot, after: CaseSnapshot, at: Date, { hasJourneyLeft = false } = {}): AttentionRaised[] {
   const how = howEnded(before, after, at, hasJourneyLeft);
   return how === null ? [] : [raised('AL-40', after, { at, subject: thisTime(at), reasons: [how] })];
 }

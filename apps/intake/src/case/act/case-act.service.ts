@@ -9,7 +9,7 @@ import { IdentityVault } from '../../vault/identity-vault/identity-vault.service
 import type { NeededKeys } from '../../vault/identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../state/case-state.service.js';
 import type { DerivedCase } from '../state/case-state.service.js';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import type { Announcement } from '../state/state-change.js';
 import { deriveState } from '../state/return-state.js';
 import { stopsOf } from '../state/active-stops.service.js';
@@ -57,11 +57,11 @@ export const answerOf = ({ standing, derived }: DerivedCase): CaseAnswer => ({
   reasons: derived.reasons,
 });
 
-export const changedSince = ({ revision }: CaseStanding): Problem =>
+export const changedSince = ({ revision }: CaseSnapshot): Problem =>
   new Problem('revision-changed', 412, 'The case changed since you read it.', { revision });
 
 /** Persons whom an act on the case may name for the first time; refuses what is refused anyway, before any key is asked for. */
-export type Newcomers = (tx: Tx, standing: CaseStanding, now: Date) => Promise<readonly string[]>;
+export type Newcomers = (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<readonly string[]>;
 const nobody: Newcomers = () => Promise.resolve([]);
 
 /** Removes family tracing that the person no longer wants. That takes a revision, so the registration layer implements it. */
@@ -84,7 +84,7 @@ export class CaseActService {
   perform<T extends object>(
     caller: Caller,
     of: OfCase,
-    work: (tx: Tx, standing: CaseStanding, now: Date) => Promise<Performed<T>>,
+    work: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<T>>,
     newcomers?: Newcomers,
   ): Promise<T & CaseAnswer> {
     return this.withKeys(caller, of, () => this.transactions.answer(caller, (tx) => this.performWithin(tx, caller, of, work)), newcomers);
@@ -123,7 +123,7 @@ export class CaseActService {
     tx: Tx,
     caller: Caller,
     of: OfCase,
-    work: (tx: Tx, standing: CaseStanding, now: Date) => Promise<Performed<T>>,
+    work: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<T>>,
   ): Promise<T & CaseAnswer> {
     const standing = await this.lock(tx, caller, of);
     const now = this.clock.now();
@@ -148,7 +148,7 @@ export class CaseActService {
   }
 
   /** The case under its lock, checked against what the caller read. */
-  async lock(tx: Tx, caller: Caller, of: OfCase): Promise<CaseStanding> {
+  async lock(tx: Tx, caller: Caller, of: OfCase): Promise<CaseSnapshot> {
     const found = await findCase(tx, of.caseRef);
     if (found === undefined) throw notFound();
     const { returnId } = found;
@@ -169,21 +169,21 @@ export class CaseActService {
     return standing;
   }
 
-  roleOf(tx: Tx, { returnId }: CaseStanding, personRef: string): ReturnType<typeof personRole> {
+  roleOf(tx: Tx, { returnId }: CaseSnapshot, personRef: string): ReturnType<typeof personRole> {
     return personRole(tx, returnId, personRef);
   }
 
-  travellers(tx: Tx, { returnId }: CaseStanding): Promise<string[]> {
+  travellers(tx: Tx, { returnId }: CaseSnapshot): Promise<string[]> {
     return travellers(tx, returnId);
   }
 
   /** Everybody of the party, the case itself included, locked in one order. */
-  async party(tx: Tx, { returnId }: CaseStanding): Promise<CaseStanding[]> {
+  async party(tx: Tx, { returnId }: CaseSnapshot): Promise<CaseSnapshot[]> {
     return this.states.load(tx, await partyOf(tx, returnId));
   }
 
   /** For an act that changes how somebody travels, and not the state. */
-  wakeFamily(tx: Tx, changed: readonly CaseStanding[]): Promise<void> {
+  wakeFamily(tx: Tx, changed: readonly CaseSnapshot[]): Promise<void> {
     return this.states.wakeFamily(tx, changed);
   }
 
@@ -191,8 +191,8 @@ export class CaseActService {
   look<Found>(
     caller: Caller,
     of: OfCase,
-    refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<Found>,
-  ): Promise<{ readonly standing: CaseStanding; readonly now: Date; readonly found: Found }> {
+    refuse: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Found>,
+  ): Promise<{ readonly standing: CaseSnapshot; readonly now: Date; readonly found: Found }> {
     return this.transactions.run(caller, async (tx) => {
       const standing = await this.lock(tx, caller, of);
       const now = this.clock.now();

@@ -1,6 +1,6 @@
 import type { ReturnState } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import type { StandingStop } from '../state/active-stops.service.js';
 import { recordedMarks } from './change-tokens.queries.js';
 
@@ -10,7 +10,7 @@ import { recordedMarks } from './change-tokens.queries.js';
  */
 export async function marksOf(
   tx: Tx,
-  { returnId, partyId, review, approval }: CaseStanding,
+  { returnId, partyId, review, approval }: CaseSnapshot,
   { state, stops, reader }: { readonly state: ReturnState; readonly stops: readonly StandingStop[]; readonly reader: string },
 ): Promise<string[]> {
   return [

@@ -1,7 +1,7 @@
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { coolingOffObstacles, missingConsentObstacles } from './cooling-off.js';
 
-const returnOf = (ownWish: boolean) => ({ current: { ownWish } }) as unknown as Pick<CaseStanding, 'current'>;
+const returnOf = (ownWish: boolean) => ({ current: { ownWish } }) as unknown as Pick<CaseSnapshot, 'current'>;
 const withdrawn = new Date('2026-03-02T10:00:00Z');
 
 test('T-09: an enforced return waits thirty days after a consent was taken back, an own wish does not', () => {

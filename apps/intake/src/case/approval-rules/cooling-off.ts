@@ -1,4 +1,4 @@
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { dueAt } from '../time/timers.js';
 
 export type ConsentObstacle =
@@ -13,7 +13,7 @@ export const isCoolingOff = (consentWithdrawnAt: Date | null, now: Date): boolea
  * person's own wish with a new consent; as an enforced return only afterwards, as a revision of its own.
  */
 export function coolingOffObstacles(
-  { current }: Pick<CaseStanding, 'current'>,
+  { current }: Pick<CaseSnapshot, 'current'>,
   consentWithdrawnAt: Date | null,
   now: Date,
 ): ConsentObstacle[] {
@@ -24,6 +24,6 @@ export function coolingOffObstacles(
  * SG-23: who goes of the own wish and has said no goes by a new consent only; so does everybody who travels along. The review knows
  * nothing of other files and may show SG-23 satisfied, so `consent-anew` says what is wanted.
  */
-export function missingConsentObstacles({ current }: Pick<CaseStanding, 'current'>, isMissing: boolean): ConsentObstacle[] {
+export function missingConsentObstacles({ current }: Pick<CaseSnapshot, 'current'>, isMissing: boolean): ConsentObstacle[] {
   return isMissing && current?.ownWish === true ? [{ guard: 'G-04', about: ['SG-23', 'consent-anew'] }] : [];
 }

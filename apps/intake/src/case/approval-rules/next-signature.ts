@@ -1,6 +1,6 @@
 import type { Clearance } from '../clearance/clearance.js';
-import type { ApprovalStanding } from '../state/approval-status.js';
-import type { Approval, CaseStanding, Decision } from '../state/case-snapshot.js';
+import type { ApprovalStatus } from '../state/approval-status.js';
+import type { Approval, CaseSnapshot, Decision } from '../state/case-snapshot.js';
 import { isHousedElsewhereSince } from '../projections/support/partner-change.js';
 import { bare, codesToAnswer, openAdvisories } from './decision-answers.js';
 import type { SigningStep } from './required-signatures.js';
@@ -22,18 +22,18 @@ export interface Outdated {
 }
 
 /** A later refusal: an addition or a retraction opens the case again, and the old signatures speak for nobody any more. */
-function isRefusedSince({ lastRefusedAt }: CaseStanding, signatures: readonly Decision[]): boolean {
+function isRefusedSince({ lastRefusedAt }: CaseSnapshot, signatures: readonly Decision[]): boolean {
   const signedAt = Math.max(0, ...signatures.map(({ decidedAt }) => decidedAt.getTime()));
   return lastRefusedAt !== null && lastRefusedAt.getTime() > signedAt;
 }
 
 /** What the text of an approval would have to answer now, and that of this one does not (5.1, 7.4). */
-function isUnanswered({ review }: CaseStanding, signatures: readonly Decision[], cleared: Clearance): boolean {
+function isUnanswered({ review }: CaseSnapshot, signatures: readonly Decision[], cleared: Clearance): boolean {
   const answered = signatures.flatMap((signature) => signature.answered.map(bare));
   return review !== null && codesToAnswer(openAdvisories(cleared), review).some((code) => !answered.includes(code));
 }
 
-export function outdatedDecision(standing: CaseStanding, approval: Approval, cleared: Clearance): Outdated {
+export function outdatedDecision(standing: CaseSnapshot, approval: Approval, cleared: Clearance): Outdated {
   const { supportRequest } = standing;
   const same = [...(supportRequest?.services ?? [])].sort().join() === [...approval.requiredServices].sort().join();
   const signatures = signaturesOf(standing, approval.decisionRevision, approval.attempt);
@@ -53,8 +53,8 @@ export function outdatedDecision(standing: CaseStanding, approval: Approval, cle
 
 /** Which signature comes next once nothing stands in the way: the second of a decision that was begun, that a suspended approval still holds, or a first. */
 export function nextSignature(
-  standing: CaseStanding,
-  { approval, clearance }: { readonly approval: Pick<ApprovalStanding, 'is'>; readonly clearance: Clearance },
+  standing: CaseSnapshot,
+  { approval, clearance }: { readonly approval: Pick<ApprovalStatus, 'is'>; readonly clearance: Clearance },
   at: Date,
 ): SigningStep {
   if (awaitedFirst(standing, at) !== null) return 'second';

@@ -1,12 +1,12 @@
 import { isLiftable } from '../projections/risk-review/reviewed-safeguards.js';
-import type { CaseStanding, Decision } from '../state/case-snapshot.js';
+import type { CaseSnapshot, Decision } from '../state/case-snapshot.js';
 import { isHousedElsewhereSince } from '../projections/support/partner-change.js';
 import { dueAt } from '../time/timers.js';
 import { requiredSignatures } from './required-signatures.js';
 import type { DecisionWeight } from './required-signatures.js';
 
 /** How heavy a decision on this case is now, or was when she left on it; without a review the heaviest. */
-export function decisionWeight(standing: CaseStanding, revision = standing.revision): DecisionWeight {
+export function decisionWeight(standing: CaseSnapshot, revision = standing.revision): DecisionWeight {
   const review = standing.departure?.clearedOn ?? standing.review;
   // A decision outlasts additions, and a lift may come after one.
   const lifted = standing.lifts.some((lift) => lift.revision >= revision && isLiftable(lift.safeguard));
@@ -15,12 +15,12 @@ export function decisionWeight(standing: CaseStanding, revision = standing.revis
 }
 
 /** One more signature is needed after this one. */
-export function needsSecondSignature(standing: CaseStanding): boolean {
+export function needsSecondSignature(standing: CaseSnapshot): boolean {
   return requiredSignatures(decisionWeight(standing)).second.length > 0;
 }
 
 /** Approving signatures of one attempt that were not retracted. */
-export function signaturesOf(standing: CaseStanding, revision: number, attempt: number): Decision[] {
+export function signaturesOf(standing: CaseSnapshot, revision: number, attempt: number): Decision[] {
   return standing.decisions.filter(
     (decision) => decision.revision === revision && decision.attempt === attempt && decision.outcome === 'approve',
   );
@@ -51,7 +51,7 @@ export interface PendingFirst {
 }
 
 /** A first signature of this revision that still waits for the second, or waited too long. */
-export function pendingFirst(standing: CaseStanding): PendingFirst | null {
+export function pendingFirst(standing: CaseSnapshot): PendingFirst | null {
   const { approval } = standing;
   const attempts = standing.decisions.filter(({ revision }) => revision === standing.revision).map(({ attempt }) => attempt);
   const attempt = Math.max(0, ...attempts);
@@ -66,7 +66,7 @@ export function pendingFirst(standing: CaseStanding): PendingFirst | null {
 export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lapsesAt <= now;
 
 /** The first signature that the second one can be added to now: not lapsed or barred, and given to the outcome and the place to live that stand. */
-export function awaitedFirst(standing: CaseStanding, now: Date): PendingFirst | null {
+export function awaitedFirst(standing: CaseSnapshot, now: Date): PendingFirst | null {
   const pending = pendingFirst(standing);
   if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
   if (pending.first.isBarred === true) return null;

@@ -9,7 +9,7 @@ import { DataSource } from 'typeorm';
 import { act, addReview, becomes, Connections, givenCase, revise, SARA, SELIM } from '../../../test/case-file.js';
 import { TWELVE } from '../../../test/standing.js';
 import { SCHEMA } from '../../database/index.js';
-import { loadCaseStandings } from '../state/case-snapshot.queries.js';
+import { loadCaseSnapshots } from '../state/case-snapshot.queries.js';
 import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
 import { clearance, codesOf } from './clearance.js';
 
@@ -205,7 +205,7 @@ test(
     await fc.assert(
       fc.asyncProperty(world, async (w) => {
         const returnId = await write(w);
-        const [standing] = await source.transaction((tx) => loadCaseStandings(tx, [returnId]));
+        const [standing] = await source.transaction((tx) => loadCaseSnapshots(tx, [returnId]));
         const mine = codesOf(clearance(standing!, at).obstacles);
         const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, $2)', [returnId, at]);
         const theirs = rows[0]!.clearance;
@@ -225,7 +225,7 @@ test('a revision that follows takes everything judged for the earlier one with i
   const file = await givenCase(acts, projections);
   await revise(acts, file.returnId, 2, { additive: true });
   await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
-  const [standing] = await source.transaction((tx) => loadCaseStandings(tx, [file.returnId]));
+  const [standing] = await source.transaction((tx) => loadCaseSnapshots(tx, [file.returnId]));
   expect(standing).toMatchObject({ revision: 2, additiveSince: 1, review: null, supportRequest: null });
   const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, now())', [file.returnId]);
   expect(rows[0]!.clearance).toEqual(['G-02', 'G-06']);

@@ -1,10 +1,10 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { residual } from '../../../test/case-file.js';
 import { CONFIRMATION, CURRENT, EIGHT, NOW, readyCase, reviewed, safeguards } from '../../../test/standing.js';
-import type { CaseStanding, Confirmation } from '../state/case-snapshot.js';
+import type { CaseSnapshot, Confirmation } from '../state/case-snapshot.js';
 import { clearance, codesOf } from './clearance.js';
 
-const obstacles = (differences: Partial<CaseStanding>): string[] => codesOf(clearance(readyCase(differences), NOW).obstacles);
+const obstacles = (differences: Partial<CaseSnapshot>): string[] => codesOf(clearance(readyCase(differences), NOW).obstacles);
 const reviewWith = (given: Parameters<typeof safeguards>[0]) => ({ review: reviewed({ safeguards: safeguards(given) }) });
 const without = (service: ServiceCode) => ({ confirmations: [{ ...CONFIRMATION, services: EIGHT.filter((code) => code !== service) }] });
 
@@ -17,7 +17,7 @@ describe('a lift (L1)', () => {
     expect(obstacles(lifted)).toEqual([]);
   });
 
-  test.each<[string, Partial<CaseStanding>]>([
+  test.each<[string, Partial<CaseSnapshot>]>([
     ['of a forced return', { current: { ...CURRENT, ownWish: false } }],
     ['without her informed consent', reviewWith({ open: ['SG-04', 'SG-23'] })],
     ['of what a State has made an absolute bar', reviewWith({ open: ['SG-04'], effect: 'absolute-bar' })],

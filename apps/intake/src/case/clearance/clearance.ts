@@ -1,5 +1,5 @@
 import { dayOf } from '@safeguard/contracts';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { isComplete } from '../projections/risk-review/reviewed-safeguards.js';
 import { agreedWithAnother } from '../projections/support/partner-change.js';
 import { supportCover } from '../projections/support/support-cover.js';
@@ -40,7 +40,7 @@ export interface Clearance {
 }
 
 /** An objection stands until it is dismissed, taken back by its side, or, after it was upheld also in part, said to be answered. */
-export function standingObjections(standing: CaseStanding): CaseStanding['objections'] {
+export function standingObjections(standing: CaseSnapshot): CaseSnapshot['objections'] {
   return standing.objections.filter(({ takenBack, resolution }) => !takenBack && resolution !== 'dismissed' && resolution !== 'answered');
 }
 
@@ -48,7 +48,7 @@ export function standingObjections(standing: CaseStanding): CaseStanding['object
  * Kinds of evidence that the review could rely on and that no longer reach the planned date, or today once that has come. Only
  * time can bring this about: any change of evidence is a revision.
  */
-export function evidenceFallen(standing: CaseStanding, at: Date): string[] {
+export function evidenceFallen(standing: CaseSnapshot, at: Date): string[] {
   const { review, current } = standing;
   if (review === null || current === null) return [];
   const latest = current.window?.latest ?? '';
@@ -59,7 +59,7 @@ export function evidenceFallen(standing: CaseStanding, at: Date): string[] {
     .sort();
 }
 
-function reviewObstacles(standing: CaseStanding, at: Date): Obstacle[] {
+function reviewObstacles(standing: CaseSnapshot, at: Date): Obstacle[] {
   const { review } = standing;
   if (review === null) return [{ guard: 'G-02', about: [] }];
   const about = isComplete(review.safeguards) ? [] : ['review-incomplete'];
@@ -75,7 +75,7 @@ function safeguardObstacles(open: readonly OpenSafeguard[]): Obstacle[] {
 }
 
 /** G-02 to G-09 (domain reference 3.2): everything that must hold at approval, at departure, and while an approval stands. */
-export function clearance(standing: CaseStanding, at: Date): Clearance {
+export function clearance(standing: CaseSnapshot, at: Date): Clearance {
   const cover = supportCover(standing, at);
   const open = openSafeguards(standing, cover);
   const supportOpen = open.some(({ code }) => code === 'SG-34');

@@ -1,5 +1,5 @@
 import type { SafeguardEffect, ServiceCode, Standing } from '@safeguard/contracts';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { effectiveEffect, isLiftable } from '../projections/risk-review/reviewed-safeguards.js';
 import { residualHolds, servicesAwaited } from '../projections/support/support-cover.js';
 import type { SupportCover } from '../projections/support/support-cover.js';
@@ -19,7 +19,7 @@ export interface OpenSafeguard {
  * L1 (domain reference 5.2): own wish, SG-23 satisfied, two different senior officers, for this revision and what was known when
  * they signed. Who may be asked: `lift`; twin: `is_validly_lifted`.
  */
-export function isLifted(standing: CaseStanding, code: string): boolean {
+export function isLifted(standing: CaseSnapshot, code: string): boolean {
   const { review, current, revision } = standing;
   if (!isLiftable(code) || current?.ownWish !== true || review?.safeguards.met.includes('SG-23') !== true) return false;
   const signers = standing.lifts
@@ -29,7 +29,7 @@ export function isLifted(standing: CaseStanding, code: string): boolean {
 }
 
 /** Safeguards of the newest review that stand open, residuals resolved against the confirmations, lifted ones left out. */
-export function openSafeguards(standing: CaseStanding, cover: SupportCover): OpenSafeguard[] {
+export function openSafeguards(standing: CaseSnapshot, cover: SupportCover): OpenSafeguard[] {
   const { review } = standing;
   if (review === null) return [];
   const open = review.safeguards.open.map(({ code, effect, standing: why }): OpenSafeguard => ({

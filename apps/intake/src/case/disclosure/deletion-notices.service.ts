@@ -1,13 +1,13 @@
 import type { Tx } from '@safeguard/persistence';
 import { cleared } from '../act/alert-messages.js';
 import { deletionAlert } from './withdrawal-alerts.js';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { handedAbroad, handedTo, noteRefusedCopies, readersAmong } from './deletion-notices.queries.js';
 
 /** Tells whoever has read the handover to delete it; with `persons`, what it said of these. */
 export async function handoverOver(
   tx: Tx,
-  of: Pick<CaseStanding, 'returnId' | 'caseRef' | 'organisation'>,
+  of: Pick<CaseSnapshot, 'returnId' | 'caseRef' | 'organisation'>,
   at: Date,
   persons: readonly string[] | null = null,
 ): Promise<object[]> {
@@ -19,7 +19,7 @@ export async function handoverOver(
  * Tells every reader that a way of contact holds no more (GDPR Art. 19): it may have read it under a former reference, and one that was
  * told to delete it may not have yet.
  */
-export async function contactChanged(tx: Tx, of: CaseStanding, at: Date): Promise<object[]> {
+export async function contactChanged(tx: Tx, of: CaseSnapshot, at: Date): Promise<object[]> {
   const partners = await handedTo(tx, of.returnId, null);
   return partners.length === 0 ? [] : [deletionAlert(of, partners, 'contact-changed', at)];
 }
@@ -28,7 +28,7 @@ export async function contactChanged(tx: Tx, of: CaseStanding, at: Date): Promis
  * Who has read the handover and leads no more deletes it, unless it leads again. Told when its own promise ends, which it sees anyway: at
  * another partner's yes, or at the departure, the alert would tell it how far the new plan is.
  */
-export async function leadChanged(tx: Tx, confirmationIds: readonly string[], cases: readonly CaseStanding[], at: Date): Promise<object[]> {
+export async function leadChanged(tx: Tx, confirmationIds: readonly string[], cases: readonly CaseSnapshot[], at: Date): Promise<object[]> {
   return (await readersAmong(tx, confirmationIds)).flatMap(({ returnId, partnerId, organisation, mayBeThere }): object[] => {
     const of = cases.find((each) => each.returnId === returnId);
     // The end of a return tells its readers itself.
@@ -41,7 +41,7 @@ export async function leadChanged(tx: Tx, confirmationIds: readonly string[], ca
 }
 
 /** Help abroad outlasts the closing, but no copy outlasts the file. */
-export async function retentionOver(tx: Tx, of: Pick<CaseStanding, 'returnId' | 'caseRef' | 'organisation'>, at: Date): Promise<object[]> {
+export async function retentionOver(tx: Tx, of: Pick<CaseSnapshot, 'returnId' | 'caseRef' | 'organisation'>, at: Date): Promise<object[]> {
   const partners = await handedAbroad(tx, of.returnId);
   return partners.length === 0 ? [] : [deletionAlert(of, partners, 'handover-over', at)];
 }

@@ -1,6 +1,6 @@
 import { addWorkingDays, ALERTS, AttentionRaised, messageOf, PARTNER_ROLES } from '@safeguard/contracts';
 import { raised, thisTime } from '../act/alert-messages.js';
-import type { CaseStanding } from '../state/case-snapshot.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { audienceOf } from '../state/state-change.js';
 import type { ConsentCode } from '../../person/consent-facts.js';
 
@@ -11,7 +11,7 @@ const HISTORY_DELETED_WITHIN = 10;
 const HELD_BY_PARTNERS: readonly ConsentCode[] = ['CN-02', 'CN-04', 'CN-05'];
 
 /** Whoever holds what the consent opened is told that it is over (AL-15). */
-export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: Date): object[] {
+export function withdrawalAlerts(standing: CaseSnapshot, code: ConsentCode, at: Date): object[] {
   const isHeld = HELD_BY_PARTNERS.includes(code);
   const about = { at, reasons: [code], ...(code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {}) };
   const subject = `${code}.${thisTime(at)}`;
@@ -32,7 +32,7 @@ export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: 
 
 /** What partners were handed has lost its purpose. Without the country, since some may be former ones; the officer sees that it is done. */
 export function deletionAlert(
-  { caseRef, organisation }: Pick<CaseStanding, 'caseRef' | 'organisation'>,
+  { caseRef, organisation }: Pick<CaseSnapshot, 'caseRef' | 'organisation'>,
   partnerOrganisations: readonly string[],
   reason: 'handover-over' | 'person-removed' | 'contact-changed' | ConsentCode,
   at: Date,

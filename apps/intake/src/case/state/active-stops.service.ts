@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { standingStops } from './active-stops.queries.js';
 import type { StandingStop } from './active-stops.queries.js';
 
@@ -7,5 +7,5 @@ export { standingStops };
 export type { StandingStop };
 
 /** Most cases have no halt, and nothing is asked for those. */
-export const stopsOf = (tx: Tx, { returnId, halts }: CaseStanding): Promise<StandingStop[]> =>
+export const stopsOf = (tx: Tx, { returnId, halts }: CaseSnapshot): Promise<StandingStop[]> =>
   halts.length === 0 ? Promise.resolve([]) : standingStops(tx, returnId);

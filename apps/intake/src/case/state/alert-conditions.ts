@@ -4,7 +4,7 @@ import { standingObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
 import { hasLapsed, needsSecondSignature, pendingFirst } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { silentFrom, unrecordedFrom } from './overdue-arrival.js';
 
 /** An alert that the record and the time ask for; it clears by itself when its cause is gone. */
@@ -34,7 +34,7 @@ function raise(code: AlertCode, reasons: readonly string[], more: { subject?: st
 }
 
 /** Kinds whose longest record ends within a fortnight and before the planned date. */
-export function evidenceEnding(standing: CaseStanding, at: Date): string[] {
+export function evidenceEnding(standing: CaseSnapshot, at: Date): string[] {
   const window = standing.current?.window;
   if (window === undefined || window === null) return [];
   const soon = dayOf(addDaysTo(at, EVIDENCE_WARNING_DAYS));
@@ -48,12 +48,12 @@ export function evidenceEnding(standing: CaseStanding, at: Date): string[] {
  * Cleared by every revision, these would be news again with every paper, and never grow old enough to go up. After anything but an addition
  * a bar or a level may have new reasons, and is told anew.
  */
-function whileReviewed({ stored, revision, additiveSince }: CaseStanding): Attention[] {
+function whileReviewed({ stored, revision, additiveSince }: CaseSnapshot): Attention[] {
   const kept: readonly AlertCode[] = additiveSince < revision ? ['AL-02', 'AL-03', 'AL-04'] : ['AL-04'];
   return kept.filter((code) => stored.attention.includes(code)).map((code) => raise(code, []));
 }
 
-function ofReview(standing: CaseStanding, judged: Clearance): Attention[] {
+function ofReview(standing: CaseSnapshot, judged: Clearance): Attention[] {
   const { review } = standing;
   if (review === null) return whileReviewed(standing);
   const bars = judged.open
@@ -73,17 +73,17 @@ function ofReview(standing: CaseStanding, judged: Clearance): Attention[] {
   ];
 }
 
-const stillLost = ({ lostServices }: CaseStanding, { cover }: Clearance): string[] =>
+const stillLost = ({ lostServices }: CaseSnapshot, { cover }: Clearance): string[] =>
   cover.uncovered.filter((service) => lostServices.includes(service));
 
 /** The critical AL-10 is intake's alone and ends with the departure: the loss goes on under the key that reintegration-partner clears. */
-export function leftWithoutSupport(standing: CaseStanding, judged: Clearance): Attention[] {
+export function leftWithoutSupport(standing: CaseSnapshot, judged: Clearance): Attention[] {
   if (standing.departure === null || !standing.stored.attention.includes('AL-10:critical')) return [];
   const lost = stillLost(standing, judged);
   return lost.length === 0 ? [] : [raise('AL-10', lost, { severity: 'critical' })];
 }
 
-function ofSupport(standing: CaseStanding, judged: Clearance, at: Date): Attention[] {
+function ofSupport(standing: CaseSnapshot, judged: Clearance, at: Date): Attention[] {
   const lost = stillLost(standing, judged);
   if (lost.length === 0) return [];
   const earliest = standing.current?.window?.earliest;
@@ -91,7 +91,7 @@ function ofSupport(standing: CaseStanding, judged: Clearance, at: Date): Attenti
   return [near ? raise('AL-10', lost, { subject: 'critical', severity: 'critical' }) : raise('AL-10', lost)];
 }
 
-function ofTime(standing: CaseStanding, state: ReturnState, judged: Clearance, at: Date): Attention[] {
+function ofTime(standing: CaseSnapshot, state: ReturnState, judged: Clearance, at: Date): Attention[] {
   const { current } = standing;
   const earliest = current?.window?.earliest;
   const near = earliest !== undefined && addDaysTo(startOf(earliest), -PLANNED_DATE_WARNING_DAYS) <= at;
@@ -117,13 +117,13 @@ const suspendedOnTheWay = (scope: string): Attention => ({
 });
 
 /** Whoever took on one report of danger has not heard the next. One alert for all: a partner can report as often as it likes. */
-function ofDangers({ halts }: CaseStanding, first: Attention): Attention[] {
+function ofDangers({ halts }: CaseSnapshot, first: Attention): Attention[] {
   const reports = halts.filter((halt) => halt === 'not-safe').length;
   if (reports === 0) return [];
   return [reports === 1 ? first : { ...first, key: `${first.key}#${reports}` }];
 }
 
-function ofJourney(standing: CaseStanding, state: ReturnState, at: Date): Attention[] {
+function ofJourney(standing: CaseSnapshot, state: ReturnState, at: Date): Attention[] {
   const { departure, halts } = standing;
   if (departure === null || (state !== 'departed' && state !== 'departed-outside')) return [];
   return [
@@ -134,13 +134,13 @@ function ofJourney(standing: CaseStanding, state: ReturnState, at: Date): Attent
   ];
 }
 
-function ofBooking(standing: CaseStanding, at: Date): Attention[] {
+function ofBooking(standing: CaseSnapshot, at: Date): Attention[] {
   const from = unrecordedFrom(standing);
   return from !== null && from <= at ? [raise('AL-17', ['departure-unrecorded'], { subject: 'unrecorded' })] : [];
 }
 
 /** Alerts of domain reference 9 that follow from the record and the time, of which intake is the owner (design 10, ruling 10). */
-export function attentionOf(standing: CaseStanding, state: ReturnState, judged: Clearance, at: Date): Attention[] {
+export function attentionOf(standing: CaseSnapshot, state: ReturnState, judged: Clearance, at: Date): Attention[] {
   if (!isBeforeDeparture(state)) return [...ofJourney(standing, state, at), ...ofBooking(standing, at)];
   return [
     ...ofBooking(standing, at),

@@ -2,10 +2,10 @@ import { codesOf } from '../clearance/clearance.js';
 import type { Clearance, GuardCode } from '../clearance/clearance.js';
 import { decisionWeight, signatureObstacles, signaturesOf } from '../approval-rules/signature-obstacles.js';
 import { dueAt } from '../time/timers.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 
 /** What has become of the newest approval. */
-export type ApprovalStanding =
+export type ApprovalStatus =
   | { readonly is: 'none' }
   | { readonly is: 'stands' }
   /** An additive revision waits for its review or its list of services: no departure meanwhile, no suspension yet. */
@@ -20,7 +20,7 @@ const NOT_WAITED_OUT: readonly GuardCode[] = ['G-07', 'G-08', 'G-09'];
  * outcome of the newest review, G-01 to G-09 hold, T-16 is not over, and it was never suspended. A suspension never ends by
  * itself: a re-confirmation or a decision is a new row. Carrying on is done in the database, by the guard that checks it.
  */
-export function approvalStanding(standing: CaseStanding, clearance: Clearance, at: Date): ApprovalStanding {
+export function approvalStatus(standing: CaseSnapshot, clearance: Clearance, at: Date): ApprovalStatus {
   const { approval, review, revision } = standing;
   if (approval === null) return { is: 'none' };
   if (approval.suspension !== null) return { is: 'suspended', causes: [...approval.suspension.causes, ...codesOf(clearance.obstacles)] };

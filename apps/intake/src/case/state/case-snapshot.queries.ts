@@ -6,7 +6,7 @@ import type {
   Approval,
   ArrivalEvent,
   Asked,
-  CaseStanding,
+  CaseSnapshot,
   Confirmation,
   Decision,
   Halt,
@@ -111,7 +111,7 @@ interface Row {
 const instant = (ms: number): Date => new Date(Math.round(ms * 1000) / 1000);
 const listOf = <T extends string>(joined: string | null): T[] => (joined === null || joined === '' ? [] : (joined.split(',') as T[]));
 
-function currentOf(row: Row): CaseStanding['current'] {
+function currentOf(row: Row): CaseSnapshot['current'] {
   if (row.revision_recorded_at === null) return null;
   const { window_earliest: earliest, window_latest: latest } = row;
   return {
@@ -125,7 +125,7 @@ function currentOf(row: Row): CaseStanding['current'] {
   };
 }
 
-function reviewOf(row: Row): CaseStanding['review'] {
+function reviewOf(row: Row): CaseSnapshot['review'] {
   if (row.review_id === null) return null;
   return {
     reviewId: row.review_id,
@@ -184,7 +184,7 @@ const organisationsOf = (confirmations: readonly { readonly organisation: string
 function supportOf(
   row: Row,
 ): Pick<
-  CaseStanding,
+  CaseSnapshot,
   | 'supportRequest'
   | 'confirmations'
   | 'lostServices'
@@ -213,7 +213,7 @@ function supportOf(
 function actsOf(
   acts: Acts,
 ): Pick<
-  CaseStanding,
+  CaseSnapshot,
   | 'declinedByPerson'
   | 'decisions'
   | 'lastRefusedAt'
@@ -239,7 +239,7 @@ function actsOf(
   };
 }
 
-function standingOf(row: Row): CaseStanding {
+function standingOf(row: Row): CaseSnapshot {
   const acts = row.acts ?? NO_ACTS;
   const orders = listOf(row.orders).map((order) => order.split(' ') as [scope: Halt, by: Role]);
   return {
@@ -276,7 +276,7 @@ function standingOf(row: Row): CaseStanding {
  * Locks the returns in one order and reads everything their state follows from, in one round trip. Returns what the caller's
  * organisation may see, in order of id; what is not there is not yours or does not exist.
  */
-export async function loadCaseStandings(tx: Tx, returnIds: readonly string[]): Promise<CaseStanding[]> {
+export async function loadCaseSnapshots(tx: Tx, returnIds: readonly string[]): Promise<CaseSnapshot[]> {
   if (returnIds.length === 0) return [];
   const rows: unknown = await tx.query('SELECT * FROM case_standing($1::uuid[])', [[...new Set(returnIds)]]);
   return (rows as Row[]).map(standingOf);

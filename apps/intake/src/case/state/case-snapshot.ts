@@ -172,7 +172,7 @@ export interface Asked {
 }
 
 /** Everything on record that the state of a return follows from: what is loaded under its lock and judged by pure functions. */
-export interface CaseStanding {
+export interface CaseSnapshot {
   readonly returnId: string;
   readonly caseRef: string;
   readonly organisation: string;
@@ -243,7 +243,7 @@ export interface RegisteredReturn {
 }
 
 /** The standing of a return that is being registered: nobody has answered anything yet. */
-export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
+export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
   const { partyId = null, ...given } = registered;
   const submitted = registered.submittedAt !== null;
   return {
@@ -289,5 +289,5 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
 }
 
 /** SG-31 asks for a guardian only where the one who returns may be a child. Whoever is not reviewed yet may be one. */
-export const agesOf = ({ departure, review }: CaseStanding): Ages =>
+export const agesOf = ({ departure, review }: CaseSnapshot): Ages =>
   departure?.ages ?? { isAdult: review?.safeguards.na.includes('SG-31') === true, concernsChild: review?.child !== false };

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import type { CaseStanding } from './case-snapshot.js';
-import { loadCaseStandings } from './case-snapshot.queries.js';
+import type { CaseSnapshot } from './case-snapshot.js';
+import { loadCaseSnapshots } from './case-snapshot.queries.js';
 import { addressedToInvited, namingInvited, whoIsInvited } from './invited.queries.js';
 import { mayBeCountedOn, mayBeParted, withPartings } from './family-separation.js';
 import { deriveState } from './return-state.js';
@@ -13,7 +13,7 @@ import { partingsOf, storeDerivedStates, wakeGoneAhead } from './state-change.qu
 
 /** A case and what was derived from it. */
 export interface DerivedCase {
-  readonly standing: CaseStanding;
+  readonly standing: CaseSnapshot;
   readonly derived: DerivedState;
 }
 
@@ -23,8 +23,8 @@ export class CaseStateService {
   constructor(private readonly outbox: Outbox) {}
 
   /** Locks the returns in order of id until the transaction ends and reads what they stand on. Empty for what the caller may not see. */
-  load(tx: Tx, returnIds: readonly string[]): Promise<CaseStanding[]> {
-    return loadCaseStandings(tx, returnIds);
+  load(tx: Tx, returnIds: readonly string[]): Promise<CaseSnapshot[]> {
+    return loadCaseSnapshots(tx, returnIds);
   }
 
   /**
@@ -45,7 +45,7 @@ export class CaseStateService {
   }
 
   private async derive(tx: Tx, returnIds: readonly string[], at: Date): Promise<DerivedCase[]> {
-    const cases = (await loadCaseStandings(tx, returnIds)).map((standing) => ({ standing, derived: deriveState(standing, at) }));
+    const cases = (await loadCaseSnapshots(tx, returnIds)).map((standing) => ({ standing, derived: deriveState(standing, at) }));
     const away = cases.flatMap(({ standing, derived }) => (mayBeParted(standing, derived) ? [standing.returnId] : []));
     const partings = await partingsOf(tx, away);
     if (partings.length === 0) return cases;
@@ -56,7 +56,7 @@ export class CaseStateService {
   }
 
   /** After the state or the journey of these has changed: a parent or child who left first may be on the way alone now, or no more. */
-  wakeFamily(tx: Tx, changed: readonly CaseStanding[]): Promise<void> {
+  wakeFamily(tx: Tx, changed: readonly CaseSnapshot[]): Promise<void> {
     return wakeGoneAhead(
       tx,
       changed.filter(mayBeCountedOn).map(({ returnId }) => returnId),

@@ -4,24 +4,24 @@ import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, firstFollowUpDueAt } from '../time/timers.js';
 import { isBeforeDeparture } from './alert-conditions.js';
-import type { ArrivalEvent, CaseStanding } from './case-snapshot.js';
+import type { ArrivalEvent, CaseSnapshot } from './case-snapshot.js';
 
 /**
  * T-03: somebody was found unfit to travel, or nobody was examined. Counted from the revision that says so: whoever changes the file has it
  * in hand, and a file that nobody touches comes up again.
  */
-function examinationDue({ review, current }: CaseStanding): number[] {
+function examinationDue({ review, current }: CaseSnapshot): number[] {
   const isAwaited = review?.safeguards.open.some(({ code, standing }) => code === 'SG-29' && standing !== 'unanswered') === true;
   return isAwaited && current !== null ? [dueAt('T-03', current.recordedAt).getTime()] : [];
 }
 
 /** T-11: sooner for a child, and where the risk is high or was not judged. */
-export function firstVisitDue({ review }: CaseStanding, arrival: ArrivalEvent): Date {
+export function firstVisitDue({ review }: CaseSnapshot, arrival: ArrivalEvent): Date {
   return firstFollowUpDueAt(arrival.at, review === null || review.child || ['high', 'critical'].includes(review.overallLevel));
 }
 
 /** What somebody has to do by then: it stays due until it is done, however late. */
-function tasks({ current, ...standing }: CaseStanding, at: number): number[] {
+function tasks({ current, ...standing }: CaseSnapshot, at: number): number[] {
   const overdueReview = current === null || standing.review !== null ? Infinity : dueAt('T-01', current.recordedAt).getTime();
   const objections = standingObjections({ current, ...standing }).filter(({ resolution }) => resolution === null);
   return [
@@ -34,7 +34,7 @@ function tasks({ current, ...standing }: CaseStanding, at: number): number[] {
 }
 
 /** What ends by then; once it has, the state says so, and nothing is due any more. */
-function ends(standing: CaseStanding, at: number): number[] {
+function ends(standing: CaseSnapshot, at: number): number[] {
   const { review, approval, current, confirmations } = standing;
   const pending = pendingFirst(standing);
   const days = Object.values(current?.evidenceEnds ?? {}).filter((end) => end !== null);
@@ -51,7 +51,7 @@ function ends(standing: CaseStanding, at: number): number[] {
  * By when a return needs somebody, for worklists: the day of its first deadline, and as its hour how grave it is, so that of one day the
  * gravest comes first. null where nothing waits for the authority.
  */
-export function worklistDue(standing: CaseStanding, state: ReturnState, at: Date): Date | null {
+export function worklistDue(standing: CaseSnapshot, state: ReturnState, at: Date): Date | null {
   const now = at.getTime();
   const arrival = state === 'arrived' ? standing.arrivals.findLast(({ kind }) => kind === 'confirmed') : undefined;
   const deadlines = isBeforeDeparture(state)

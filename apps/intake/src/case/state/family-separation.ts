@@ -1,6 +1,6 @@
 import { ALERTS } from '@safeguard/contracts';
 import type { Attention } from './alert-conditions.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import type { DerivedState } from './return-state.js';
 
 /** Somebody left in the belief that parent or child comes along, who has not. */
@@ -18,11 +18,11 @@ export interface Parting {
 const TIME_TO_RECORD_MS = 10 * 60_000;
 
 /** Whoever has arrived alone is not safe by that, and may be met before the other is turned back at the border. */
-export const mayBeParted = ({ partyId }: CaseStanding, { state }: DerivedState): boolean =>
+export const mayBeParted = ({ partyId }: CaseSnapshot, { state }: DerivedState): boolean =>
   partyId !== null && (state === 'departed' || state === 'arrived');
 
 /** Whether somebody of the family may have left counting on this one. */
-export const mayBeCountedOn = ({ partyId, approval }: CaseStanding): boolean => partyId !== null && approval !== null;
+export const mayBeCountedOn = ({ partyId, approval }: CaseSnapshot): boolean => partyId !== null && approval !== null;
 
 const keyOf = ({ reason, child }: Parting): string => (child === null ? `AL-36:${reason}` : `AL-36:${reason}:${child}`);
 

@@ -4,13 +4,13 @@ import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
 import { isBeforeDeparture } from './alert-conditions.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { firstVisitDue } from './due.js';
 import { silentFrom, unrecordedFrom } from './overdue-arrival.js';
 
 const dayAfter = (day: string): number => startOf(day).getTime() + DAY_MS;
 
-function ofPlan({ current }: CaseStanding): number[] {
+function ofPlan({ current }: CaseSnapshot): number[] {
   if (current?.window === undefined || current.window === null) return [];
   const { earliest, latest } = current.window;
   const first = startOf(earliest).getTime();
@@ -21,7 +21,7 @@ function ofPlan({ current }: CaseStanding): number[] {
   return candidates;
 }
 
-function beforeDeparture(standing: CaseStanding): number[] {
+function beforeDeparture(standing: CaseSnapshot): number[] {
   const { review, approval, current } = standing;
   const pending = pendingFirst(standing);
   return [
@@ -37,7 +37,7 @@ function beforeDeparture(standing: CaseStanding): number[] {
 }
 
 /** The first instant after `at` at which the state, an alert or whose turn it is may change without anybody doing anything. */
-export function nextChangeAt(standing: CaseStanding, state: ReturnState, at: Date): Date | null {
+export function nextChangeAt(standing: CaseSnapshot, state: ReturnState, at: Date): Date | null {
   let candidates: number[] = [];
   if (isBeforeDeparture(state)) candidates = beforeDeparture(standing);
   if ((state === 'departed' || state === 'departed-outside') && standing.departure !== null) {

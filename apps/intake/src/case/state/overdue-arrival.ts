@@ -1,6 +1,6 @@
 import { HOUR_MS, LATEST_ARRIVAL_HOURS } from '@safeguard/contracts';
 import { dueAt } from '../time/timers.js';
-import type { CaseStanding, LiveDeparture } from './case-snapshot.js';
+import type { CaseSnapshot, LiveDeparture } from './case-snapshot.js';
 
 /**
  * From when on nobody's word about somebody who left is itself an alarm (AL-17). The partner who awaits the person raises it at T-10. Intake
@@ -19,6 +19,6 @@ export function expectedAt({ departedAt, scheduledArrivalAt }: LiveDeparture): D
  * From when on a booked journey without a departure is an alarm (AL-17). She may have been put on it all the same, also against a halt or a
  * refusal, and then nobody awaits her and no T-10 runs.
  */
-export function unrecordedFrom({ bookedArrivalAt, departure, closedAt }: CaseStanding): Date | null {
+export function unrecordedFrom({ bookedArrivalAt, departure, closedAt }: CaseSnapshot): Date | null {
   return bookedArrivalAt === null || departure !== null || closedAt !== null ? null : new Date(bookedArrivalAt.getTime() + HOUR_MS);
 }

@@ -19,13 +19,13 @@ import {
   reviewed,
   safeguards,
 } from '../../../test/standing.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 
 const suspension = { causes: ['G-06'], at: after(-HOUR) };
 const arrived = { kind: 'confirmed', at: after(-HOUR), handoverAccepted: true } as const;
 
-type Row = readonly [name: string, standing: CaseStanding, state: ReturnState, reasons?: readonly string[]];
+type Row = readonly [name: string, standing: CaseSnapshot, state: ReturnState, reasons?: readonly string[]];
 
 const ROWS: readonly Row[] = [
   ['0 not submitted', registeredCase({ submittedAt: null, revision: 0, current: null }), 'draft'],
@@ -242,7 +242,7 @@ test('3.1: the table has a row for every state', () => {
   expect(new Set(ROWS.map(([, , state]) => state))).toEqual(new Set(RETURN_STATES));
 });
 
-const SUSPENDING: readonly (readonly [guard: string, differences: Partial<CaseStanding>, cause: string])[] = [
+const SUSPENDING: readonly (readonly [guard: string, differences: Partial<CaseSnapshot>, cause: string])[] = [
   ['G-01 the signature was retracted', { decisions: [] }, 'G-01'],
   ['G-01 the approving act was retracted', { approval: { ...APPROVAL, retracted: true } }, 'retracted'],
   ['G-02 the review expired', { review: reviewed({ validUntil: after(-MINUTE) }) }, 'G-02'],

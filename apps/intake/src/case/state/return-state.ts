@@ -3,12 +3,12 @@ import { clearance, codesOf, standingObjections } from '../clearance/clearance.j
 import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { awaitedFirst, pendingFirst } from '../approval-rules/signature-obstacles.js';
-import { standingRefusal } from '../approval-rules/active-refusal.js';
+import { activeRefusal } from '../approval-rules/active-refusal.js';
 import { attentionOf } from './alert-conditions.js';
 import type { Attention } from './alert-conditions.js';
-import { approvalStanding } from './approval-status.js';
-import type { ApprovalStanding } from './approval-status.js';
-import type { ArrivalEvent, CaseStanding } from './case-snapshot.js';
+import { approvalStatus } from './approval-status.js';
+import type { ApprovalStatus } from './approval-status.js';
+import type { ArrivalEvent, CaseSnapshot } from './case-snapshot.js';
 import { firstVisitDue, worklistDue } from './due.js';
 import { nextChangeAt } from './next-change.js';
 
@@ -22,7 +22,7 @@ export interface DerivedState {
   readonly dueAt: Date | null;
   readonly openSafeguards: readonly OpenSafeguard[];
   readonly clearance: Clearance;
-  readonly approval: ApprovalStanding;
+  readonly approval: ApprovalStatus;
   /** Alerts that should stand raised for this case now. */
   readonly attention: readonly Attention[];
 }
@@ -30,7 +30,7 @@ export interface DerivedState {
 type Matched = Pick<DerivedState, 'state' | 'reasons'>;
 
 /** The newest arrival of the person by the live departure, the handover accepted; what was said of an earlier journey is not about this one. */
-export function arrivalOf(standing: CaseStanding): ArrivalEvent | null {
+export function arrivalOf(standing: CaseSnapshot): ArrivalEvent | null {
   const { departure, arrivals } = standing;
   if (departure === null) return null;
   return (
@@ -42,11 +42,11 @@ export function arrivalOf(standing: CaseStanding): ArrivalEvent | null {
  * A partner said since the live departure that she is not safe; a removal may have been learnt from that report, and be dated after it.
  * No later visit undoes it: it may have been said about who visits.
  */
-export const wasDangerReported = ({ departure, arrivals }: CaseStanding): boolean =>
+export const wasDangerReported = ({ departure, arrivals }: CaseSnapshot): boolean =>
   departure !== null && arrivals.some(({ isDanger, at }) => isDanger === true && (departure.outside || at >= departure.departedAt));
 
 /** Rows 3 to 5a: somebody is on the way or has arrived. */
-function travelState(standing: CaseStanding, at: Date): Matched | null {
+function travelState(standing: CaseSnapshot, at: Date): Matched | null {
   const { departure, arrivals } = standing;
   if (departure === null) return null;
   const reasons = departure.outside ? ['departed-outside'] : [];
@@ -57,13 +57,13 @@ function travelState(standing: CaseStanding, at: Date): Matched | null {
 }
 
 /** T-06: a first signature waits for the second. Where its signer is barred, nothing else would say why it waits no more. */
-function awaitedSignature(standing: CaseStanding, at: Date): string[] {
+function awaitedSignature(standing: CaseSnapshot, at: Date): string[] {
   if (pendingFirst(standing)?.first.isBarred === true) return ['separation-of-duties'];
   return awaitedFirst(standing, at) === null ? [] : ['T-06'];
 }
 
 /** Rows 9 to 12: how a case stands on which no approval was given yet; and what is left to do for one that was suspended. */
-export function openState(standing: CaseStanding, judged: Clearance, at: Date): Matched {
+export function openState(standing: CaseSnapshot, judged: Clearance, at: Date): Matched {
   const reasons = codesOf(judged.obstacles);
   if (judged.obstacles.some(({ guard }) => guard === 'G-02')) return { state: 'under-review', reasons };
   const halted = judged.obstacles.some(({ guard }) => guard === 'G-08' || guard === 'G-09' || guard === 'G-11');
@@ -76,19 +76,19 @@ export function openState(standing: CaseStanding, judged: Clearance, at: Date): 
 }
 
 /** Rows 1 and 2. A departure that becomes known after the file was ended re-opens it: 5a is always recordable and never silent. */
-export function endOf({ closedAt, withdrawnAt, departure }: CaseStanding): 'closed' | 'withdrawn' | null {
+export function endOf({ closedAt, withdrawnAt, departure }: CaseSnapshot): 'closed' | 'withdrawn' | null {
   if (closedAt !== null && (departure === null || departure.recordedAt <= closedAt)) return 'closed';
   return withdrawnAt !== null && departure === null ? 'withdrawn' : null;
 }
 
 /** Domain reference 3.1, first match wins. */
-function match(standing: CaseStanding, judged: Clearance, approval: ApprovalStanding, at: Date): Matched {
+function match(standing: CaseSnapshot, judged: Clearance, approval: ApprovalStatus, at: Date): Matched {
   if (standing.submittedAt === null) return { state: 'draft', reasons: [] };
   const end = endOf(standing);
   if (end !== null) return { state: end, reasons: [] };
   const travelling = travelState(standing, at);
   if (travelling !== null) return travelling;
-  if (standingRefusal(standing) !== undefined) return { state: 'refused', reasons: [] };
+  if (activeRefusal(standing) !== undefined) return { state: 'refused', reasons: [] };
   switch (approval.is) {
     case 'suspended':
       return { state: 'suspended', reasons: [...new Set([...approval.causes, ...awaitedSignature(standing, at)])].sort() };
@@ -107,9 +107,9 @@ function match(standing: CaseStanding, judged: Clearance, approval: ApprovalStan
  * The state of a return: a pure function of what is on record and the time (design 3; domain reference 3.1). It cannot drift from
  * the facts because nothing else decides it; the database refuses a stored state that the rows do not justify.
  */
-export function deriveState(standing: CaseStanding, at: Date): DerivedState {
+export function deriveState(standing: CaseSnapshot, at: Date): DerivedState {
   const judged = clearance(standing, at);
-  const approval = approvalStanding(standing, judged, at);
+  const approval = approvalStatus(standing, judged, at);
   const { state, reasons } = match(standing, judged, approval, at);
   const attention = attentionOf(standing, state, judged, at);
   return {

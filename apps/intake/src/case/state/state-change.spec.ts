@@ -3,7 +3,7 @@ import { validateSync } from 'class-validator';
 import { FIRST, NOW, readyCase } from '../../../test/standing.js';
 import { raised } from '../act/alert-messages.js';
 import { waitEnded } from '../act/arrival-wait-alerts.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 import { attentionOver, stateChange } from './state-change.js';
 
@@ -37,8 +37,8 @@ test.each([
 test('who left without support is not out of it: that alert is ended by whoever finds partners', () => {
   const ready = readyCase();
   const departure = { departedAt: NOW, scheduledArrivalAt: NOW } as NonNullable<typeof ready.departure>;
-  const gone: CaseStanding = { ...ready, departure, confirmations: [], lostServices: ['SV-23'] };
-  const said = (standing: CaseStanding, key: string): unknown[] => {
+  const gone: CaseSnapshot = { ...ready, departure, confirmations: [], lostServices: ['SV-23'] };
+  const said = (standing: CaseSnapshot, key: string): unknown[] => {
     const stored = { ...standing.stored, attention: [key] };
     const { messages } = stateChange({ ...standing, stored }, deriveState(standing, NOW), NOW);
     return messages.filter((message) => 'dedupeKey' in message);
@@ -76,7 +76,7 @@ describe('AL-40', () => {
   const LATER = new Date(NOW.getTime() + 1);
   const departure = { departureId: 'd', outside: false, departedAt: NOW, scheduledArrivalAt: LATER, recordedAt: NOW };
   const due = { ...departure, scheduledArrivalAt: NOW };
-  test.each<[string, Partial<CaseStanding>, Partial<CaseStanding>, string[]]>([
+  test.each<[string, Partial<CaseSnapshot>, Partial<CaseSnapshot>, string[]]>([
     ['cancelled in time', { bookedArrivalAt: LATER }, {}, []],
     ['booked anew afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: LATER }, ['booking-undone']],
     ['closed afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: NOW, closedAt: NOW }, ['case-closed']],

@@ -16,7 +16,7 @@ import {
 import type { MessageClass, ReturnState } from '@safeguard/contracts';
 import { isBeforeDeparture, leftWithoutSupport } from './alert-conditions.js';
 import type { Attention } from './alert-conditions.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import type { DerivedState } from './return-state.js';
 import { whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
@@ -60,7 +60,7 @@ export interface StateChange {
 
 export function audienceOf(
   code: keyof typeof ALERTS,
-  standing: Pick<CaseStanding, 'organisation' | 'partnerOrganisations' | 'partnersByLiaison'>,
+  standing: Pick<CaseSnapshot, 'organisation' | 'partnerOrganisations' | 'partnersByLiaison'>,
 ): AttentionRaised['audience'] {
   const audience = ALERTS[code].audience.flatMap((role): AttentionRaised['audience'] => {
     if (OF_THE_AUTHORITY.includes(role)) return [{ role, organisation: standing.organisation }];
@@ -74,7 +74,7 @@ export function audienceOf(
 }
 
 /** After a change of destination the old promises stand here until word of their end comes: their partners do not learn the new one. */
-export function countryFor(audience: AttentionRaised['audience'], { current, confirmations }: CaseStanding): string | null {
+export function countryFor(audience: AttentionRaised['audience'], { current, confirmations }: CaseSnapshot): string | null {
   const destination = current?.destinationCountry ?? null;
   const elsewhere = confirmations.filter(({ country }) => country !== destination);
   return elsewhere.some(({ organisation }) => audience.some((each) => each.organisation === organisation)) ? null : destination;
@@ -90,13 +90,13 @@ const dedupeKey = (key: string, caseRef: string): string => `${alertOf(key)}:${c
 const callsAgain = (key: string): boolean => key !== 'AL-10' && key !== 'AL-17';
 
 /** reintegration-partner raises the same alert under the same key: of whoever has left, it alone says when support is there again. */
-const isLeftToPartners = (key: string, { departure }: CaseStanding): boolean => key === 'AL-10' && departure !== null;
+const isLeftToPartners = (key: string, { departure }: CaseSnapshot): boolean => key === 'AL-10' && departure !== null;
 
 /** An alert of this kind that is over for whoever was told of it. */
 export const attentionOver = (key: string, caseRef: string, at: Date): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey: dedupeKey(key, caseRef), at: at.toISOString() });
 
-function attentionMessages(standing: CaseStanding, wanted: readonly Attention[], at: Date): object[] {
+function attentionMessages(standing: CaseSnapshot, wanted: readonly Attention[], at: Date): object[] {
   const { caseRef, stored } = standing;
   const raised = wanted.filter(({ key }) => !stored.attention.includes(key));
   const cleared = stored.attention.filter(
@@ -126,7 +126,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
 const AWAY: readonly ReturnState[] = ['departed', 'departed-outside', 'arrived', 'in-follow-up'];
 
 /** What the acts that others follow do not announce themselves: that one was taken back, that somebody came back, or that the file was closed. */
-function courseChange({ stored: { announcedState: from }, departure }: CaseStanding, to: ReturnState): MessageClass | null {
+function courseChange({ stored: { announcedState: from }, departure }: CaseSnapshot, to: ReturnState): MessageClass | null {
   if (from === null) return null;
   if (isBeforeDeparture(to)) return isBeforeDeparture(from) ? null : ReturnReopened;
   if (to === 'closed') return departure === null ? ReturnClosed : null;
@@ -141,7 +141,7 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
  * Compares what was derived with what is stored and was announced: the row to write, and what leaves with it. `announcements` come
  * with a human act, which is news to whoever has the case before them also where it changes no state.
  */
-export function stateChange(standing: CaseStanding, derived: DerivedState, at: Date, announcements?: readonly Announcement[]): StateChange {
+export function stateChange(standing: CaseSnapshot, derived: DerivedState, at: Date, announcements?: readonly Announcement[]): StateChange {
   const { stored, approval, caseRef, revision, organisation, current } = standing;
   const { state, reasons } = derived;
   const { whose, about: turnAbout } = whoseTurn(standing, derived, at);

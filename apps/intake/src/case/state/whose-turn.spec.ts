@@ -17,14 +17,14 @@ import {
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { PROCESS_RULES } from '../../rules/process-rules.js';
 import { newCaseStanding } from './case-snapshot.js';
-import type { Asked, CaseStanding } from './case-snapshot.js';
+import type { Asked, CaseSnapshot } from './case-snapshot.js';
 import { nextChangeAt } from './next-change.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { byWeight, nextStep, whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
 
-const standing: CaseStanding = newCaseStanding({
+const standing: CaseSnapshot = newCaseStanding({
   returnId: '00000000-0000-7000-8000-000000000001',
   caseRef: '00000000-0000-7000-8000-000000000002',
   organisation: 'authority-north',
@@ -110,17 +110,17 @@ test('a halt and an objection come before every paper', () => {
   expect(whoseTurn({ ...standing, halts: ['stop'] }, state, NOW)).toMatchObject({ whose: 'senior-officer', codes: ['G-08'] });
 });
 
-const weighing = (overallLevel: OverallLevel): Partial<CaseStanding> => ({ review: reviewed({ overallLevel }) });
-const signed = (decidedAt: Date): Pick<CaseStanding, 'decisions'> => ({ decisions: [{ ...FIRST, decidedAt }] });
-const suspended = (differences: Partial<CaseStanding> = {}): CaseStanding =>
+const weighing = (overallLevel: OverallLevel): Partial<CaseSnapshot> => ({ review: reviewed({ overallLevel }) });
+const signed = (decidedAt: Date): Pick<CaseSnapshot, 'decisions'> => ({ decisions: [{ ...FIRST, decidedAt }] });
+const suspended = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot =>
   approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } }, ...differences });
 const byTwo = [FIRST, { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const];
 const anew = { ...FIRST, attempt: 2, decidedAt: after(-HOUR) };
 
-const missedWhenAwaited = (scheduledArrivalAt: Date): CaseStanding =>
+const missedWhenAwaited = (scheduledArrivalAt: Date): CaseSnapshot =>
   approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt }, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] });
 
-test.each<[string, CaseStanding, TurnAbout, string]>([
+test.each<[string, CaseSnapshot, TurnAbout, string]>([
   ['ready', readyCase(), 'decision', 'officer'],
   [
     'harmed before her removal was recorded',

@@ -9,7 +9,7 @@ import { decisionWeight, pendingFirst } from '../approval-rules/signature-obstac
 import { isCore } from '../projections/risk-review/reviewed-safeguards.js';
 import { PROCESS_RULES } from '../../rules/process-rules.js';
 import { agreedWithAnother } from '../projections/support/partner-change.js';
-import type { CaseStanding } from './case-snapshot.js';
+import type { CaseSnapshot } from './case-snapshot.js';
 import { openState, wasDangerReported } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 
@@ -95,13 +95,13 @@ const turn = (about: TurnAbout, whose: string, sentence: string, codes: readonly
 const titleOf = (code: string): string => (isCore(code) ? `${code} ${PROCESS_RULES.guidance[code].question}` : code);
 
 /** Nobody outside the authority begins before they are asked for a record or let into the case: until then the officer has to see to it. */
-function inHandOf(whose: string, { asked }: CaseStanding, at: Date): string {
+function inHandOf(whose: string, { asked }: CaseSnapshot, at: Date): string {
   const isOutside = LINKED_ROLES.some((role) => role === whose);
   return isOutside && !asked.some(({ issuer, until }) => issuer === whose && (until === null || until > at)) ? 'officer' : whose;
 }
 
 /** What the officer can go on with speaks before what a senior officer concludes, and that before what others have in hand. */
-function openTurn(standing: CaseStanding, open: readonly OpenSafeguard[], at: Date): Turn {
+function openTurn(standing: CaseSnapshot, open: readonly OpenSafeguard[], at: Date): Turn {
   const inTheWay = [...open]
     .filter(({ effect }) => effect !== 'advisory')
     .sort(byWeight)
@@ -171,7 +171,7 @@ const LOOK_FAILED = turn(
   ['G-11'],
 );
 
-function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
+function blockedTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
   if (standing.halts.length > 0 && standing.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
     const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
     return turn('suspended-by-order', whose, 'Returns are suspended by order: wait until those who ordered it end it.', ['G-08']);
@@ -197,7 +197,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
   return openTurn(standing, derived.openSafeguards, at);
 }
 
-function supportTurn(standing: CaseStanding, derived: DerivedState): Turn {
+function supportTurn(standing: CaseSnapshot, derived: DerivedState): Turn {
   // It takes a moment, and no state changes when it is done: who has the step after it is named from the beginning.
   if (standing.supportRequest === null)
     return turn('support-planned', 'partner-coordinator', 'The support that is needed is being worked out.', ['SG-34']);
@@ -210,7 +210,7 @@ function supportTurn(standing: CaseStanding, derived: DerivedState): Turn {
 }
 
 /** Nothing stands in the way: which signature comes next, and whether officers may give it or senior officers alone. */
-function signingTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
+function signingTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
   const step = nextSignature(standing, derived, at);
   const whose = entitledTo(step, decisionWeight(standing)).includes('officer') ? 'officer' : 'senior-officer';
   if (step === 'second')
@@ -239,21 +239,21 @@ export function consentTurn({ whose }: Turn, { guard, about }: ConsentObstacle):
 }
 
 /** What was missed before the hour that holds now was explained by a diversion. */
-function awaitedTurn({ departure, arrivals }: CaseStanding): Turn {
+function awaitedTurn({ departure, arrivals }: CaseSnapshot): Turn {
   const awaitedAt = departure?.scheduledArrivalAt ?? departure?.departedAt;
   return arrivals.some(({ kind, at }) => kind === 'missed' && awaitedAt !== undefined && at >= awaitedAt)
     ? turn('not-arrived', 'partner-coordinator', 'Nobody has confirmed the arrival: follow the emergency plan (EV-22).', ['T-10'])
     : turn('on-the-way', 'partner-coordinator', 'On the way: the partner confirms the arrival (T-10).', ['T-10']);
 }
 
-const unlessInDanger = (standing: CaseStanding, state: DerivedState['state'], usual: Turn): Turn =>
+const unlessInDanger = (standing: CaseSnapshot, state: DerivedState['state'], usual: Turn): Turn =>
   // Nobody is cleared to leave under this halt: it came since, maybe for one of the family.
   (state === 'departed' && standing.halts.includes('not-safe')) || wasDangerReported(standing)
     ? { ...usual, about: 'danger-reported', sentence: 'Danger was reported since the departure: do not take the person to be safe.' }
     : usual;
 
 /** The one sentence that matters about a case, from its derived state. */
-export function whoseTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
+export function whoseTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
   const { state } = derived;
   switch (state) {
     case 'draft':

@@ -11,7 +11,7 @@ import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { JourneyService } from '../../travel/journey/journey.service.js';
 import { awaitingAnswer } from '../../decision/objection/objection.service.js';
 import { suspendApproval } from '../../case/state/approval-suspension.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { loggedRecord } from '../../registration/revision/recorded-digest.js';
 import { putOnRecord, repeatedRevision } from '../../registration/revision/repeated-revision.service.js';
@@ -39,7 +39,7 @@ interface Assignment {
 const AWAITED_DAYS = 7;
 
 /** Her journey, and a halt on the way that somebody took on, would stay with an authority that no longer sees her. */
-function isAwaited(standing: CaseStanding, now: Date): boolean {
+function isAwaited(standing: CaseSnapshot, now: Date): boolean {
   const { departure } = standing;
   return departure !== null && arrivalOf(standing) === null && now < addDaysTo(expectedAt(departure), AWAITED_DAYS);
 }
@@ -153,7 +153,7 @@ export class AssignmentService {
     return known.filter((each) => each !== caller.organisation);
   }
 
-  private async keep(tx: Tx, standing: CaseStanding, recorded: RecordedAct, assignment: Assignment): Promise<void> {
+  private async keep(tx: Tx, standing: CaseSnapshot, recorded: RecordedAct, assignment: Assignment): Promise<void> {
     await this.acts.effect(tx, standing, recorded, 'assignment', {
       assignment_id: newId(),
       kind: assignment.kind,

@@ -10,7 +10,7 @@ import { notFound } from '../../case/act/roles-on-case.service.js';
 import { whereToMeetCleared } from '../../case/projections/arrival/arrival.service.js';
 import { departedAnnouncement } from '../../travel/departure/departure.service.js';
 import { awaitingAnswer } from '../../decision/objection/objection.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { arrivalOf, endOf } from '../../case/state/return-state.js';
 import { TracingEndService } from '../../registration/service-choice/tracing-end.service.js';
@@ -78,7 +78,7 @@ export class RetractionService {
   /** The alert that the act raised is over with it, and one that it ended is raised again; no refusal goes unnoticed. */
   private async alertsUndone(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     { actId, kind, objectionId, departureId, closedAs }: StoredAct,
     now: Date,
   ): Promise<object[]> {

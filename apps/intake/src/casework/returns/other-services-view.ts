@@ -1,4 +1,4 @@
-import type { CaseStanding, Review } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, Review } from '../../case/state/case-snapshot.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 
 /** What readers see of a risk review. */
@@ -10,7 +10,7 @@ export function reviewView(review: Review) {
 }
 
 /** What readers see of the support at the destination. */
-export function supportView(request: NonNullable<CaseStanding['supportRequest']>, { clearance }: DerivedState) {
+export function supportView(request: NonNullable<CaseSnapshot['supportRequest']>, { clearance }: DerivedState) {
   const { supportRequestId, services: required, partnersAsked } = request;
   const { confirmed, uncovered } = clearance.cover;
   return { supportRequestId, required, confirmed, uncovered, partnersAsked };

@@ -11,7 +11,7 @@ import { dayFromNow } from '../../../test/case-file.js';
 import { confirmationMessage, received, RunningIntake, withdrawalMessage } from '../../../test/running-intake.js';
 import { ArrivalService } from '../../case/projections/arrival/arrival.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
-import { loadCaseStandings } from '../../case/state/case-snapshot.queries.js';
+import { loadCaseSnapshots } from '../../case/state/case-snapshot.queries.js';
 import { DANGERS } from '../../registration/evidence/new-risks.js';
 import { listReturns } from './return-list.queries.js';
 import type { ReturnView } from './return-view.dto.js';
@@ -1190,7 +1190,7 @@ describe('evidence', () => {
     for (const other of ['ida.identifier', 'mona.monitor', 'olga.officer'] as const) expect(await ownOf(other)).toEqual([]);
     // What waits for a lawyer is not the officer's turn any more.
     const [known] = await rows('SELECT return_id FROM planned_return WHERE case_ref = $1', [caseRef]);
-    const [standing] = await loadCaseStandings({ query: rows } as unknown as Tx, [known!['return_id'] as string]);
+    const [standing] = await loadCaseSnapshots({ query: rows } as unknown as Tx, [known!['return_id'] as string]);
     expect(standing?.asked).toEqual([{ issuer: 'lawyer', until: null }]);
     const measure = await http
       .patch(`/api/returns/${caseRef}`)

@@ -17,7 +17,7 @@ import { NAMES_AND_CONTACT, partsOf } from '../../person/identity/identity.js';
 import { retractableBy } from '../retraction/retractable.service.js';
 import { stopsOf } from '../../case/state/active-stops.service.js';
 import type { StandingStop } from '../../case/state/active-stops.service.js';
-import type { CaseStanding, Halt } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, Halt } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { outdatedPapers } from '../../registration/evidence/evidence-on-file.js';
 import { isForPlan } from '../../registration/evidence/evidence-scope.js';
@@ -135,7 +135,7 @@ export class ReturnViewService {
 }
 
 function view(
-  standing: CaseStanding,
+  standing: CaseSnapshot,
   derived: DerivedState,
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
@@ -184,7 +184,7 @@ function view(
   };
 }
 
-function approvalView({ approval, departure }: CaseStanding, roles: readonly Role[]): ReturnView['approval'] {
+function approvalView({ approval, departure }: CaseSnapshot, roles: readonly Role[]): ReturnView['approval'] {
   if (approval === null) return null;
   return {
     revision: approval.revision,
@@ -203,7 +203,7 @@ function stopView(
 }
 
 /** Asked of the database, which knows who took part under another account too. An order about many is not ended on a case. */
-async function haltsBarredTo(tx: Tx, { returnId, halts }: CaseStanding, userId: string): Promise<Halt[]> {
+async function haltsBarredTo(tx: Tx, { returnId, halts }: CaseSnapshot, userId: string): Promise<Halt[]> {
   const found: Halt[] = [];
   for (const halt of new Set(halts)) {
     if (halt === 'authority' || halt === 'destination') continue;

@@ -14,7 +14,7 @@ import {
   safeguards,
 } from '../../../test/standing.js';
 import { clearance } from '../../case/clearance/clearance.js';
-import type { CaseStanding, Decision } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, Decision } from '../../case/state/case-snapshot.js';
 import { compactSafeguards } from '../../case/projections/risk-review/reviewed-safeguards.js';
 import { approvalObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
@@ -43,7 +43,7 @@ const SARA: SigningNow = {
   hasConflictingRole: false,
   consent: [],
 };
-const obstacles = (standing: CaseStanding, signing = OLGA): string[] =>
+const obstacles = (standing: CaseSnapshot, signing = OLGA): string[] =>
   approvalObstacles(standing, clearance(standing, NOW), signing, NOW).flatMap(({ guard, about }) => [guard, ...about]);
 
 test('V-0 is approved by one officer', () => {
@@ -51,7 +51,7 @@ test('V-0 is approved by one officer', () => {
   expect(needsSecondSignature(readyCase())).toBe(false);
 });
 
-test.each<[string, string, Partial<CaseStanding>]>([
+test.each<[string, string, Partial<CaseSnapshot>]>([
   ['case', 'closed', { closedAt: NOW }],
   ['case', 'withdrawn', { withdrawnAt: NOW }],
   ['case', 'departed', { departure: DEPARTURE }],
@@ -123,7 +123,7 @@ test('an open advisory safeguard asks for an answer and blocks nothing', () => {
 
 describe('re-confirmation', () => {
   const suspended = { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } };
-  const reconfirm = (differences: Partial<CaseStanding>, roles = ['officer'], assessors: string[] = []): string[] => {
+  const reconfirm = (differences: Partial<CaseSnapshot>, roles = ['officer'], assessors: string[] = []): string[] => {
     const standing = approvedCase({ approval: suspended, ...differences });
     const signing = { ...OLGA, userId: 'omar.officer', step: 'reconfirmation', roles, assessors } as const;
     const obstacles = approvalObstacles(standing, clearance(standing, NOW), signing, NOW);

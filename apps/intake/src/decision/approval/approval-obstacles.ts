@@ -1,7 +1,7 @@
 import type { Clearance } from '../../case/clearance/clearance.js';
 import { failing, runGuards } from '../../case/clearance/guard-table.js';
 import type { GuardObstacle } from '../../case/clearance/guard-table.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { isHousedElsewhereSince } from '../../case/projections/support/partner-change.js';
 import type { ConsentObstacle } from '../../case/approval-rules/cooling-off.js';
 import { outdatedDecision } from '../../case/approval-rules/next-signature.js';
@@ -10,16 +10,16 @@ import { signerRefusal } from './listed-obstacles.js';
 import { entitledTo, signatureRefusals } from '../../case/approval-rules/required-signatures.js';
 import type { OtherSides, Signing, SigningStep } from '../../case/approval-rules/required-signatures.js';
 import { decisionWeight, hasLapsed, pendingFirst } from '../../case/approval-rules/signature-obstacles.js';
-import { standingRefusal } from '../../case/approval-rules/active-refusal.js';
+import { activeRefusal } from '../../case/approval-rules/active-refusal.js';
 
 /** Closed, withdrawn, on the way, refused for this revision: nothing is approved. */
-function caseObstacles(standing: CaseStanding): GuardObstacle[] {
+function caseObstacles(standing: CaseSnapshot): GuardObstacle[] {
   const about = [
     ...(standing.submittedAt === null ? ['draft'] : []),
     ...(standing.closedAt !== null ? ['closed'] : []),
     ...(standing.withdrawnAt !== null ? ['withdrawn'] : []),
     ...(standing.departure !== null ? ['departed'] : []),
-    ...(standingRefusal(standing) === undefined ? [] : ['refused']),
+    ...(activeRefusal(standing) === undefined ? [] : ['refused']),
   ];
   return failing('case', about);
 }
@@ -36,7 +36,7 @@ export interface SigningNow extends Signing, OtherSides {
 }
 
 /** G-01 for one signature, before it is given. */
-function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date): GuardObstacle[] {
+function signingObstacles(standing: CaseSnapshot, signing: SigningNow, at: Date): GuardObstacle[] {
   const weight = decisionWeight(standing);
   const pending = pendingFirst(standing);
   const signedBy = signing.step === 'second' && pending !== null ? [pending.first.decidedBy] : [];
@@ -55,7 +55,7 @@ function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date)
 }
 
 /** G-01 for a re-confirmation: the signer is entitled at this level, and the original signatures still suffice. */
-function reconfirmerObstacles(standing: CaseStanding, signing: SigningNow, { signatures }: Outdated): GuardObstacle[] {
+function reconfirmerObstacles(standing: CaseSnapshot, signing: SigningNow, { signatures }: Outdated): GuardObstacle[] {
   const about: string[] = [];
   if (!entitledTo('reconfirmation', decisionWeight(standing)).some((role) => signing.roles.includes(role))) about.push('role-not-entitled');
   if (signing.assessors.includes(signing.userId)) about.push('assessor-decides');
@@ -65,7 +65,7 @@ function reconfirmerObstacles(standing: CaseStanding, signing: SigningNow, { sig
 }
 
 /** Everything that blocks this signature or re-confirmation, by the guard table. The database checks it again when the row is written. */
-export function approvalObstacles(standing: CaseStanding, cleared: Clearance, signing: SigningNow, at: Date): GuardObstacle[] {
+export function approvalObstacles(standing: CaseSnapshot, cleared: Clearance, signing: SigningNow, at: Date): GuardObstacle[] {
   const shared = {
     caseIsOpen: () => caseObstacles(standing),
     clearance: () => cleared.obstacles,

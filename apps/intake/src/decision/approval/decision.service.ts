@@ -10,7 +10,7 @@ import type { CaseAnswer, Performed } from '../../case/act/case-act.service.js';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { CaseStanding, Review } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, Review } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import type { Announcement } from '../../case/state/state-change.js';
@@ -27,7 +27,7 @@ import {
   pendingFirst,
 } from '../../case/approval-rules/signature-obstacles.js';
 import { obstaclesToSigning } from './signing.service.js';
-import { StandingService } from './freshness.service.js';
+import { FreshnessService } from './freshness.service.js';
 
 export interface Decided {
   readonly actId: string;
@@ -46,7 +46,7 @@ interface Signature {
 }
 
 /** `return.approved` leaves with the last required signature (design 10, ruling 12). */
-export function approvedAnnouncement(standing: CaseStanding, review: Review): Announcement {
+export function approvedAnnouncement(standing: CaseSnapshot, review: Review): Announcement {
   const { outcomeDigest, overallLevel: level } = review;
   return { returnId: standing.returnId, build: (about) => messageOf(ReturnApproved, { ...about, outcomeDigest, level }) };
 }
@@ -57,7 +57,7 @@ export class DecisionService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
-    private readonly standings: StandingService,
+    private readonly freshness: FreshnessService,
     private readonly vault: IdentityVault,
   ) {}
 
@@ -68,11 +68,11 @@ export class DecisionService {
    */
   async approve(caller: Caller, caseRef: string, revision: number, dto: DecisionDto): Promise<Decided & CaseAnswer> {
     const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.decide' } as const;
-    const refuse = (tx: Tx, standing: CaseStanding, now: Date) => this.refuseSigning(tx, caller, standing, 'first', now);
-    const live = await this.standings.ask(caller, of, refuse);
+    const refuse = (tx: Tx, standing: CaseSnapshot, now: Date) => this.refuseSigning(tx, caller, standing, 'first', now);
+    const live = await this.freshness.ask(caller, of, refuse);
     return this.cases.perform(caller, of, async (tx, standing, now) => {
       const derived = await refuse(tx, standing, now);
-      this.standings.requireAbout(live, standing);
+      this.freshness.requireAbout(live, standing);
       const review = reviewed(standing);
       const answers = dto.answers ?? [];
       const question = await openQuestion(tx, standing.returnId);
@@ -94,11 +94,11 @@ export class DecisionService {
   /** Second signature by a different senior officer within T-06. `no-first-approval`, `first-approval-lapsed` 409, else as `approve`. */
   async secondApprove(caller: Caller, caseRef: string, revision: number, dto: SecondApprovalDto): Promise<Decided & CaseAnswer> {
     const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.second-approve' } as const;
-    const refuse = (tx: Tx, standing: CaseStanding, now: Date) => this.refuseSigning(tx, caller, standing, 'second', now);
-    const live = await this.standings.ask(caller, of, refuse);
+    const refuse = (tx: Tx, standing: CaseSnapshot, now: Date) => this.refuseSigning(tx, caller, standing, 'second', now);
+    const live = await this.freshness.ask(caller, of, refuse);
     return this.cases.perform(caller, of, async (tx, standing, now) => {
       await refuse(tx, standing, now);
-      this.standings.requireAbout(live, standing);
+      this.freshness.requireAbout(live, standing);
       const attempt = pendingFirst(standing)?.first.attempt ?? 0;
       const { reasons, document } = dto;
       return this.sign(tx, caller, standing, now, {
@@ -138,7 +138,7 @@ export class DecisionService {
   }
 
   /** The signature, and with the last required one the approval; the database guard checks both again. */
-  private async sign(tx: Tx, caller: Caller, standing: CaseStanding, now: Date, signature: Signature): Promise<Performed<Decided>> {
+  private async sign(tx: Tx, caller: Caller, standing: CaseSnapshot, now: Date, signature: Signature): Promise<Performed<Decided>> {
     const review = reviewed(standing);
     const { step, attempt, reasons, answers, document } = signature;
     const vault = await this.vault.vaultOf(standing.returnId);
@@ -176,7 +176,7 @@ export class DecisionService {
   private async store(
     tx: Tx,
     caller: Caller,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     recorded: RecordedAct,
     { outcome, attempt, step, answers }: Pick<Signature, 'attempt' | 'step' | 'answers'> & { readonly outcome: 'approve' | 'refuse' },
   ): Promise<void> {
@@ -197,7 +197,7 @@ export class DecisionService {
   }
 
   /** Everything that stands between this signature and an approval, but for the live answers. */
-  private async refuseSigning(tx: Tx, caller: Caller, standing: CaseStanding, step: 'first' | 'second', now: Date): Promise<DerivedState> {
+  private async refuseSigning(tx: Tx, caller: Caller, standing: CaseSnapshot, step: 'first' | 'second', now: Date): Promise<DerivedState> {
     const derived = deriveState(standing, now);
     if (step === 'first') refuseFirst(standing, derived, now);
     else refuseSecond(standing, now);
@@ -212,7 +212,7 @@ const answersOf = (vault: CaseVault, answers: Signature['answers'] = []): Signat
 
 /** What the audit log holds of a signature besides who gave it: nobody changes behind it on what, or to what, it was given. */
 const signedOf = (
-  { review }: CaseStanding,
+  { review }: CaseSnapshot,
   { attempt, answers, approves }: Pick<Signature, 'attempt' | 'answers'> & { readonly approves: boolean },
 ): Readonly<Record<string, unknown>> => ({
   signed: {
@@ -224,12 +224,12 @@ const signedOf = (
   },
 });
 
-function reviewed({ review }: CaseStanding): Review {
+function reviewed({ review }: CaseSnapshot): Review {
   if (review === null) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
   return review;
 }
 
-function refuseFirst(standing: CaseStanding, { approval }: DerivedState, now: Date): void {
+function refuseFirst(standing: CaseSnapshot, { approval }: DerivedState, now: Date): void {
   if (approval.is === 'stands') throw new Problem('already-approved', 409, 'An approval stands for this revision.');
   if (approval.is === 'waits-to-be-carried') throw new Problem('already-approved', 409, 'An approval waits for the review of an addition.');
   const pending = awaitedFirst(standing, now);
@@ -239,7 +239,7 @@ function refuseFirst(standing: CaseStanding, { approval }: DerivedState, now: Da
   });
 }
 
-function refuseSecond(standing: CaseStanding, now: Date): void {
+function refuseSecond(standing: CaseSnapshot, now: Date): void {
   const pending = pendingFirst(standing);
   if (pending === null) throw new Problem('no-first-approval', 409, 'No first signature waits for a second one.');
   if (!hasLapsed(pending, now)) return;

@@ -1,8 +1,8 @@
 import type { ServiceCode } from '@safeguard/contracts';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { declinedAfterCounselling } from '../../case/projections/support/support-cover.js';
 
-export interface StandingQuestion {
+export interface FreshnessQuestion {
   readonly caseRef: string;
   readonly revision: number;
   /** Of that revision, as its facts were announced. */
@@ -18,7 +18,7 @@ export interface StandingQuestion {
  * What the freshness handshake asks about: the review in hand, and every confirmation that stands for something this revision
  * requires. null: there is no review to ask about.
  */
-export function standingQuestion(standing: CaseStanding): StandingQuestion | null {
+export function freshnessQuestion(standing: CaseSnapshot): FreshnessQuestion | null {
   const { caseRef, revision, current, review, supportRequest, confirmations } = standing;
   if (current === null || review === null) return null;
   const required = supportRequest?.services ?? [];

@@ -16,24 +16,24 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { OfCase } from '../../case/act/case-act.service.js';
 import { raised } from '../../case/act/alert-messages.js';
 import { AgeingService } from '../../registration/revision/ageing.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { RelatedCasesService } from '../../registration/same-person/related-cases.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
 import { heardConditions } from './partner-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './freshness.js';
 import type { Standing } from './freshness.js';
-import { standingQuestion } from './freshness-question.js';
-import type { StandingQuestion } from './freshness-question.js';
+import { freshnessQuestion } from './freshness-question.js';
+import type { FreshnessQuestion } from './freshness-question.js';
 
 /** Somebody waits at a screen; country-risk and reintegration-partner answer from one indexed read. */
 const ANSWER_WITHIN_MS = 5_000;
 
-type Refuse<Found> = (tx: Tx, standing: CaseStanding, now: Date) => Promise<Found>;
+type Refuse<Found> = (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Found>;
 
 /** A case as it was read, and what reintegration-partner is told with the question. */
 interface Asked {
-  readonly standing: CaseStanding;
+  readonly standing: CaseSnapshot;
   readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>;
 }
 
@@ -44,7 +44,7 @@ function required(heard: Standing | Problem): Standing {
 
 /** The freshness handshake (design 3, G-10): before the transaction, so that no row stays locked while others think. */
 @Injectable()
-export class StandingService {
+export class FreshnessService {
   constructor(
     private readonly cases: CaseActService,
     private readonly transactions: Transactions,
@@ -74,7 +74,7 @@ export class StandingService {
   async askAtDeparture(
     caller: Caller,
     of: OfCase,
-    refuse: Refuse<readonly CaseStanding[]>,
+    refuse: Refuse<readonly CaseSnapshot[]>,
   ): Promise<{ readonly own: Standing; readonly along: readonly Standing[] }> {
     const { now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       const others: Asked[] = [];
@@ -88,14 +88,14 @@ export class StandingService {
     return { own: required(await this.hear(caller, found.own, now)), along };
   }
 
-  private async leaving(tx: Tx, standing: CaseStanding, partyId: string | null): Promise<Asked> {
+  private async leaving(tx: Tx, standing: CaseSnapshot, partyId: string | null): Promise<Asked> {
     const heard = await heardConditions(tx, standing.returnId, partyId);
     return { standing, found: { related: await this.related.of(tx, standing.caseRef), heardConditions: heard, departing: true } };
   }
 
   /** Both yes, or the refusal that a no is. Silence is neither, and is thrown. */
   private async hear(caller: Caller, { standing, found }: Asked, now: Date): Promise<Standing | Problem> {
-    const about = standingQuestion(standing);
+    const about = freshnessQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) return notCleared([{ code: 'G-02', guard: 'G-02' }]);
     const answers = await this.answers(about, found);
     const silent = silentServices(answers);
@@ -110,12 +110,12 @@ export class StandingService {
   }
 
   /** Inside the transaction: the answers must be about what is on record now. */
-  requireAbout(live: Standing, standing: CaseStanding): void {
-    if (!isAbout(live, standingQuestion(standing))) throw notCleared([{ code: 'G-10', guard: 'G-10', reasons: ['changed-since-asked'] }]);
+  requireAbout(live: Standing, standing: CaseSnapshot): void {
+    if (!isAbout(live, freshnessQuestion(standing))) throw notCleared([{ code: 'G-10', guard: 'G-10', reasons: ['changed-since-asked'] }]);
   }
 
   private async answers(
-    { reviewId, confirmationIds, declined, ...revision }: StandingQuestion,
+    { reviewId, confirmationIds, declined, ...revision }: FreshnessQuestion,
     found: Asked['found'],
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const { files, ...issuers } = await this.support.issuersFor(revision.caseRef, found.related ?? []);
@@ -149,7 +149,7 @@ export class StandingService {
   }
 
   /** AL-06: a refusal that no officer can mend is told to those who can: once a day for the same answers, however often it is tried. */
-  private async tell(caller: Caller, standing: CaseStanding, at: Date, said: 'no' | 'silent', services: readonly string[]): Promise<void> {
+  private async tell(caller: Caller, standing: CaseSnapshot, at: Date, said: 'no' | 'silent', services: readonly string[]): Promise<void> {
     await this.transactions.run(caller, (tx) =>
       this.outbox.add(tx, [raised('AL-06', standing, { at, subject: `${dayOf(at)}.${said}`, reasons: ['G-10', ...new Set(services)] })]),
     );

@@ -1,11 +1,11 @@
-import type { StandingQuestion } from './freshness-question.js';
+import type { FreshnessQuestion } from './freshness-question.js';
 
 /** What a service said, or that it said nothing in time. */
 export type Answered = { readonly stands: boolean; readonly reasons: readonly string[] } | 'no-answer';
 
 /** The live answers of the freshness handshake and exactly what they were about. */
 export interface Standing {
-  readonly about: StandingQuestion;
+  readonly about: FreshnessQuestion;
   readonly riskReview: Answered;
   readonly support: Answered;
 }
@@ -30,7 +30,7 @@ export function standingObstacles({ riskReview, support }: Pick<Standing, 'riskR
 }
 
 /** Were the answers given about what is on record now, under the lock? Else they are answers to another question. */
-export function isAbout({ about }: Pick<Standing, 'about'>, now: StandingQuestion | null): boolean {
+export function isAbout({ about }: Pick<Standing, 'about'>, now: FreshnessQuestion | null): boolean {
   return (
     now !== null &&
     about.caseRef === now.caseRef &&

@@ -6,14 +6,14 @@ import { newId, Problem, problemOf } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../../case/act/case-act.service.js';
-import type { Approval, CaseStanding, Review } from '../../case/state/case-snapshot.js';
+import type { Approval, CaseSnapshot, Review } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import type { ReconfirmationDto, ReconfirmationsDto, ReconfirmedReturnDto } from './decision.dto.js';
 import { answeredItem } from './decision.queries.js';
 import { approvedAnnouncement } from './decision.service.js';
 import { notCleared, refuseObstacles } from './not-cleared.service.js';
 import { obstaclesToSigning } from './signing.service.js';
-import { StandingService } from './freshness.service.js';
+import { FreshnessService } from './freshness.service.js';
 
 export interface Reconfirmed {
   readonly actId: string;
@@ -34,7 +34,7 @@ export class ReconfirmationService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
-    private readonly standings: StandingService,
+    private readonly freshness: FreshnessService,
     private readonly transactions: Transactions,
   ) {}
 
@@ -85,12 +85,12 @@ export class ReconfirmationService {
     caller: Caller,
     of: OfCase,
     dto: ReconfirmationDto,
-  ): Promise<(tx: Tx, standing: CaseStanding, now: Date) => Promise<Performed<Reconfirmed>>> {
-    const refuse = (tx: Tx, standing: CaseStanding, now: Date) => suspended(tx, standing, caller, now);
-    const live = await this.standings.ask(caller, of, refuse);
+  ): Promise<(tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<Reconfirmed>>> {
+    const refuse = (tx: Tx, standing: CaseSnapshot, now: Date) => suspended(tx, standing, caller, now);
+    const live = await this.freshness.ask(caller, of, refuse);
     return async (tx, standing, now) => {
       const { approval, review } = await refuse(tx, standing, now);
-      this.standings.requireAbout(live, standing);
+      this.freshness.requireAbout(live, standing);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'reconfirm',
         caller,
@@ -116,7 +116,7 @@ export class ReconfirmationService {
 }
 
 /** The suspended approval and the review it would stand on, or why it cannot be re-confirmed. */
-async function suspended(tx: Tx, standing: CaseStanding, caller: Caller, now: Date): Promise<Suspended> {
+async function suspended(tx: Tx, standing: CaseSnapshot, caller: Caller, now: Date): Promise<Suspended> {
   const derived = deriveState(standing, now);
   const { state, clearance } = derived;
   const { approval, review } = standing;

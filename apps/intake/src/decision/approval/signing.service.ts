@@ -1,7 +1,7 @@
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import type { GuardObstacle } from '../../case/clearance/guard-table.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import { dueAt } from '../../case/time/timers.js';
 import { approvalObstacles } from './approval-obstacles.js';
@@ -14,7 +14,7 @@ import type { SigningStep } from '../../case/approval-rules/required-signatures.
 export async function obstaclesToSigning(
   tx: Tx,
   { userId, roles }: Caller,
-  standing: CaseStanding,
+  standing: CaseSnapshot,
   { clearance }: DerivedState,
   step: SigningStep,
   now: Date,
@@ -35,7 +35,7 @@ export async function obstaclesToSigning(
 }
 
 /** What the persons' own words say against the return, on whichever of their files: SG-23 for an own wish, T-09 for an enforced one. */
-export async function consentObstacles(tx: Tx, standing: CaseStanding, now: Date): Promise<ConsentObstacle[]> {
+export async function consentObstacles(tx: Tx, standing: CaseSnapshot, now: Date): Promise<ConsentObstacle[]> {
   return [
     ...missingConsentObstacles(standing, await isConsentMissing(tx, standing.returnId)),
     ...coolingOffObstacles(standing, await consentWithdrawnAt(tx, standing.returnId), now),
@@ -43,7 +43,7 @@ export async function consentObstacles(tx: Tx, standing: CaseStanding, now: Date
 }
 
 /** T-09: when the cooling-off after a consent that was taken back ends; null: none runs. */
-export async function coolingOffEnd(tx: Tx, standing: CaseStanding, now: Date): Promise<Date | null> {
+export async function coolingOffEnd(tx: Tx, standing: CaseSnapshot, now: Date): Promise<Date | null> {
   const withdrawnAt = await consentWithdrawnAt(tx, standing.returnId);
   return withdrawnAt === null || coolingOffObstacles(standing, withdrawnAt, now).length === 0 ? null : dueAt('T-09', withdrawnAt);
 }

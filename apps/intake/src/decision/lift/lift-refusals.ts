@@ -1,6 +1,6 @@
 import type { EvidenceRecord } from '@safeguard/contracts';
 import { isLiftable } from '../../case/projections/risk-review/reviewed-safeguards.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { OpenSafeguard } from '../../case/clearance/open-safeguards.js';
 import { isUndisputed } from '../../person/facts/derived-facts.js';
 import { papersForPlan } from '../../registration/evidence/evidence-on-file.js';
@@ -27,12 +27,12 @@ export type LiftRefusal =
   | 'counselling-not-second';
 
 /** The safeguard was found against after a signature. The person is counselled on that first, which makes a revision that can be lifted anew. */
-export const isOvertaken = ({ lifts, revision }: CaseStanding, safeguard: string): boolean =>
+export const isOvertaken = ({ lifts, revision }: CaseSnapshot, safeguard: string): boolean =>
   lifts.some((lift) => lift.safeguard === safeguard && lift.revision === revision && lift.overtaken);
 
 /** Which signature of an exceptional lift comes next; null where this safeguard cannot be lifted, whatever is on file. */
 export function nextLiftSignature(
-  standing: CaseStanding,
+  standing: CaseSnapshot,
   safeguard: string,
   open: readonly OpenSafeguard[],
 ): 'first' | 'second' | 'overtaken' | null {
@@ -47,7 +47,7 @@ export function nextLiftSignature(
  * independent counselling on another day than the first. An overlay that made a safeguard stronger than `blocks` took its lift away.
  */
 export function liftRefusals(
-  standing: CaseStanding,
+  standing: CaseSnapshot,
   safeguard: string,
   open: readonly OpenSafeguard[],
   counselling: readonly EvidenceRecord[],

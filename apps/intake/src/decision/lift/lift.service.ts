@@ -11,7 +11,7 @@ import { clearance } from '../../case/clearance/clearance.js';
 import { refuseOwnDecision } from '../../case/approval-rules/own-decision.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { CaseFileService } from '../../registration/revision/case-file.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { LiftDto, LiftSignatureDto } from './lift.dto.js';
 import { counsellingOf, isOvertaken, liftRefusals } from './lift-refusals.js';
 import { liftsOf } from './lift.queries.js';
@@ -72,7 +72,7 @@ export class LiftService {
     });
   }
 
-  private async sign(tx: Tx, caller: Caller, standing: CaseStanding, lift: LiftSignature, now: Date): Promise<string> {
+  private async sign(tx: Tx, caller: Caller, standing: CaseSnapshot, lift: LiftSignature, now: Date): Promise<string> {
     const { safeguard, reasons, requestDocument, representativeHeard, counselling } = lift;
     await refuseOwnDecision(tx, caller, standing.returnId, 'Whoever approved the return does not lift a safeguard of it.');
     const opened = await this.files.open(tx, standing.returnId);

@@ -9,7 +9,7 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { cleared, raised, thisTime } from '../../case/act/alert-messages.js';
 import { notFound } from '../../case/act/roles-on-case.service.js';
-import type { CaseStanding, Objection } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, Objection } from '../../case/state/case-snapshot.js';
 import { dueAt } from '../../case/time/timers.js';
 import type { ObjectionDto, ResolutionDto } from './objection.dto.js';
 import { findObjection } from './objection.queries.js';
@@ -103,12 +103,12 @@ export class ObjectionService {
   }
 }
 
-function lodged(standing: CaseStanding, { objectionId, lodgedAt }: Pick<Objection, 'objectionId' | 'lodgedAt'>, at: Date): AttentionRaised {
+function lodged(standing: CaseSnapshot, { objectionId, lodgedAt }: Pick<Objection, 'objectionId' | 'lodgedAt'>, at: Date): AttentionRaised {
   return raised('AL-11', standing, { at, subject: objectionId, reasons: ['G-07'], dueAt: dueAt('T-07', lodgedAt) });
 }
 
 /** AL-11 once more, for every objection that nobody has answered or taken back. */
-export const awaitingAnswer = (standing: CaseStanding, at: Date): AttentionRaised[] =>
+export const awaitingAnswer = (standing: CaseSnapshot, at: Date): AttentionRaised[] =>
   standing.objections.filter(({ takenBack, resolution }) => !takenBack && resolution === null).map((each) => lodged(standing, each, at));
 
 const UPHELD: readonly (string | null)[] = ['upheld', 'partly-upheld'];
@@ -129,7 +129,7 @@ function refuseOutOfTurn({ retracted, outcome, hasAnswer }: StoredObjection, dto
 }
 
 /** Whoever objected learns what became of it, and may object again. The officer too: what nobody reads goes up in that authority, not in all. */
-function toldToLodger(standing: CaseStanding, objection: StoredObjection, outcome: string, at: Date): AttentionRaised {
+function toldToLodger(standing: CaseSnapshot, objection: StoredObjection, outcome: string, at: Date): AttentionRaised {
   const { objectionId, lodgedRole, organisation: side } = objection;
   return raised('AL-11', standing, {
     ...{ at, severity: 'warning', subject: `${objectionId}.${outcome}.${thisTime(at)}`, reasons: [`objection-${outcome}`] },

@@ -8,11 +8,11 @@ import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { cleared, raised } from '../../case/act/alert-messages.js';
 import { refuseOwnHalt } from '../../case/approval-rules/own-decision.service.js';
 import { haltedOnTheWay } from '../../registration/revision/case-alerts.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { StopDto, StopEndDto } from './stop.dto.js';
 import { standingStops } from '../../case/state/active-stops.service.js';
 
-const missing = (standing: CaseStanding, stopId: string, at: Date): object =>
+const missing = (standing: CaseSnapshot, stopId: string, at: Date): object =>
   raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
 
 /** A stop halts a return at once, whoever of those entitled asks for it; only a senior officer's reasons end it (G-08). */
@@ -59,7 +59,7 @@ export class StopService {
   }
 
   /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where a stop finds her on the way. */
-  async standingAgain(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
+  async standingAgain(tx: Tx, standing: CaseSnapshot, at: Date): Promise<object[]> {
     const stops = await standingStops(tx, standing.returnId);
     const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
     return [...searches, ...(stops.length > 0 ? haltedOnTheWay(standing, ['G-08'], at) : [])];

@@ -26,7 +26,7 @@ import { CaseVaults } from './case-vaults.service.js';
 import { EvidenceFileService } from './evidence-file.service.js';
 import { newFileKey, sealFile } from './file-seal.js';
 import { FileStore } from './file-store.js';
-import { FileUpkeep } from './file-maintenance.service.js';
+import { FileMaintenance } from './file-maintenance.service.js';
 import { ReceivedFiles } from './received-files.service.js';
 import { Scan } from './virus-scanner.client.js';
 
@@ -375,7 +375,7 @@ test('one paper of a family serves three cases; it is gone when the last of them
   expect((await intake.act('olga.officer', first, path, { cases: [{ caseRef: randomUUID() }] }, {})).status).toBe(404);
   for (const file of [first, second, third]) expect((await read('olga.officer', file, fileId)).status).toBe(200);
 
-  const upkeep = intake.app.get(FileUpkeep);
+  const upkeep = intake.app.get(FileMaintenance);
   const kept = (): boolean => onDisk().some((each) => each.endsWith(fileId));
   const erase = (file: CaseFile): Promise<unknown> => intake.outside.query('DELETE FROM case_key WHERE return_id = $1', [file.returnId]);
   await erase(first);
@@ -491,7 +491,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   // What a dump made before holds of it does not open with the keys that are left.
   const left = await vault();
   expect(() => left.open(`report:${report}`, key?.['sealed'] as Buffer)).toThrow();
-  await intake.app.get(FileUpkeep).removeErased();
+  await intake.app.get(FileMaintenance).removeErased();
   expect(onDisk().some((each) => each.endsWith(report))).toBe(false);
   // With it goes the copy that a monitor was given.
   expect([await copyOf(copy), await copyOf(otherCopy)]).toEqual([404, 200]);
@@ -627,7 +627,7 @@ test('what a crash left behind is removed after an hour, what is under way is no
     writeFileSync(join(folder, 'incoming', id), 'half');
     utimesSync(join(folder, 'incoming', id), at, at);
   }
-  const upkeep = intake.app.get(FileUpkeep);
+  const upkeep = intake.app.get(FileMaintenance);
   await upkeep.removeAbandoned();
   await upkeep.sweepIncoming();
   expect(await rows(`SELECT file_id FROM stored_file WHERE state = 'receiving'`)).toEqual([{ file_id: young }]);
@@ -660,7 +660,7 @@ test('a lost or damaged document that is uploaded again is back, byte for byte; 
     expect([readFileSync(path).equals(sealed), onDisk().sort()]).toEqual([true, before]);
   }
   await rows('DELETE FROM evidence_file_key WHERE file_id = $1', [fileId]);
-  await intake.app.get(FileUpkeep).removeErased();
+  await intake.app.get(FileMaintenance).removeErased();
   expect((await read('olga.officer', file, await again())).status).toBe(200);
   expect(onDisk()).not.toContain(path);
 });

@@ -15,7 +15,7 @@ const BATCH = 20;
 
 /** Removes files that nobody can use: left behind by a crash or an upload that broke off, or erased with the keys of their cases. */
 @Injectable()
-export class FileUpkeep {
+export class FileMaintenance {
   constructor(
     private readonly folder: string | undefined,
     private readonly store: FileStore,

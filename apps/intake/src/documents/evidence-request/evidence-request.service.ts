@@ -10,7 +10,7 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { Performed } from '../../case/act/case-act.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { base64 } from '../../vault/identity-vault/case-seal.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { madeForNow } from '../../registration/evidence/evidence-scope.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
@@ -48,7 +48,7 @@ export class EvidenceRequestService {
     const ofPartner = await this.partner.refusal(caseRef, dto.partnerId ?? null);
     const persons = dto.persons ?? []; // null where a form left it out
     const refs = persons.map(({ personRef }) => personRef);
-    const refuse = async (tx: Tx, { returnId }: CaseStanding, now: Date): Promise<readonly string[]> => {
+    const refuse = async (tx: Tx, { returnId }: CaseSnapshot, now: Date): Promise<readonly string[]> => {
       refuseImpossible(dto, dayOf(now));
       this.refuseColleagues(dto.email);
       if (ofPartner !== null) throw ofPartner;
@@ -56,7 +56,7 @@ export class EvidenceRequestService {
       await refuseTellingOrigin(tx, { returnId, issuerRole: dto.issuerRole, kinds: dto.kinds }, persons);
       return refs;
     };
-    const ask = async (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<AskedEvidenceDto>> => {
+    const ask = async (tx: Tx, standing: CaseSnapshot, now: Date): Promise<Performed<AskedEvidenceDto>> => {
       await refuse(tx, standing, now);
       const { returnId } = standing;
       const { kinds, issuerRole, language, dueOn, email, partnerId = null } = dto;
@@ -126,7 +126,7 @@ export class EvidenceRequestService {
       tx: Tx,
       request: EvidenceRequest,
       now: Date,
-      standing: CaseStanding,
+      standing: CaseSnapshot,
     ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
   ): Promise<T> {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {

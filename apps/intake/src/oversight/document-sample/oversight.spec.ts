@@ -13,7 +13,7 @@ import { addPerson } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { pdf } from '../../../test/file-services.js';
 import { FileStore } from '../../documents/evidence-file/file-store.js';
-import { FileUpkeep } from '../../documents/evidence-file/file-maintenance.service.js';
+import { FileMaintenance } from '../../documents/evidence-file/file-maintenance.service.js';
 import { KeyStore } from '../../vault/key-store/key-store.service.js';
 import { quartersOver } from '../statistics/quarter.js';
 import { countQuarter } from '../statistics/statistics.queries.js';
@@ -106,7 +106,7 @@ test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call wai
   expect([(await read()).status, (await withdraw('sara.senior')).status]).toEqual([404, 404]);
   expect((await intake.get('olga.officer', '/api/document-calls')).text).toContain(callId);
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`)).text).toMatch(/withdraw-copy.*It was the original/);
-  await intake.app.get(FileUpkeep).removeAbandoned();
+  await intake.app.get(FileMaintenance).removeAbandoned();
   expect(await intake.app.get(FileStore).open(rows[0].file_id)).toBeUndefined();
   await intake.clock.advance({ minutes: 1 });
   await upload('olga.officer', `${path}/copy?redacted=true`, pdf('redacted'));
@@ -136,7 +136,7 @@ test('a copy that shows who it is closes when the person takes that word back (C
   await say(false);
   expect(await read('mona.monitor')).toEqual([409, '/problems/identity-not-consented']);
   expect(await read('olga.officer')).toEqual([200, true]);
-  await intake.app.get(FileUpkeep).removeErased();
+  await intake.app.get(FileMaintenance).removeErased();
   expect(await read('olga.officer')).toEqual([200, true]);
   await intake.app.get(KeyStore).destroy([file.returnId]);
   expect(await read('olga.officer')).toEqual([503, '/problems/identity-unreadable']);

@@ -12,9 +12,9 @@ import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
 import { suspendApproval } from '../../case/state/approval-suspension.service.js';
-import { BareRevisionService } from '../revision/refusal-revision.service.js';
+import { RefusalRevisionService } from '../revision/refusal-revision.service.js';
 import { haltedOnTheWay, noLongerAgrees, withWithdrawal } from '../revision/case-alerts.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { NO_PATCH } from '../revision/read-patch.js';
 import type { ReturnPatch } from '../revision/read-patch.js';
 import { RevisionService } from '../revision/revision.service.js';
@@ -69,7 +69,7 @@ const isGuardians = ({ roles }: Caller, whose: ConsentDto['whose']): boolean =>
 async function refuseYesOfChild(
   tx: Tx,
   caller: Caller,
-  { returnId, departure }: CaseStanding,
+  { returnId, departure }: CaseSnapshot,
   { given, whose, code }: ConsentDto,
 ): Promise<void> {
   if (!given || isGuardians(caller, whose) || (departure !== null && code !== 'CN-03')) return;
@@ -90,7 +90,7 @@ async function refuseYesOfRemovedGuardian(tx: Tx, caller: Caller, row: ConsentRo
 }
 
 /** A yes to CN-03 is for the State of its hour, which the caller had before them. Taken for another, it would still end her no. */
-async function refuseYesForAnotherState(tx: Tx, standing: CaseStanding, row: ConsentRow, { readCountry }: ConsentDto): Promise<void> {
+async function refuseYesForAnotherState(tx: Tx, standing: CaseSnapshot, row: ConsentRow, { readCountry }: ConsentDto): Promise<void> {
   if (row.code !== 'CN-03' || !row.given) return;
   if (typeof readCountry === 'string' && readCountry !== standing.current?.destinationCountry) throw changedSince(standing);
   if (!(await isForPresentCountry(tx, row)))
@@ -120,7 +120,7 @@ export class ConsentService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly revisions: RevisionService,
-    private readonly bare: BareRevisionService,
+    private readonly bare: RefusalRevisionService,
   ) {}
 
   /**
@@ -222,7 +222,7 @@ export class ConsentService {
   /** Whoever no longer agrees travels on no earlier yes (G-11), and on no approval that rests on it. */
   private async takeBack(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     recorded: RecordedAct,
     { personRef, at }: ConsentRow,
     role: 'principal' | 'accompanying',
@@ -234,7 +234,7 @@ export class ConsentService {
   }
 
   /** A withdrawn consent suspends the approval at once, whatever becomes of the facts. */
-  private async halt(tx: Tx, standing: CaseStanding, at: Date): Promise<void> {
+  private async halt(tx: Tx, standing: CaseSnapshot, at: Date): Promise<void> {
     if (standing.departure === null) await suspendApproval(tx, standing, ['G-11', 'SG-23'], at);
   }
 
@@ -246,7 +246,7 @@ export class ConsentService {
     tx: Tx,
     row: ConsentRow,
     role: 'principal' | 'accompanying',
-    { returnId, current }: CaseStanding,
+    { returnId, current }: CaseSnapshot,
     counts: boolean,
   ): Promise<Pick<ReturnPatch, 'facts' | 'consentTakenBack'>> {
     const { code, given, personRef, at } = row;

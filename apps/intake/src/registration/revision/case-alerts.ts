@@ -5,7 +5,7 @@ import { isGrave } from '../../person/facts/risk-indicators.js';
 import { consentFacts } from '../../person/consent-facts.js';
 import type { ConsentCode } from '../../person/consent-facts.js';
 import { withdrawalAlerts } from '../../case/disclosure/withdrawal-alerts.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
 /** Values of facts that bar a return, with their safeguard. */
@@ -25,7 +25,7 @@ const BARRING = [
 const DESTINATION = ['destinationCountry', 'destinationRegion'] as const;
 
 /** AL-36. After a departure no state changes by it, and the person may still be at the gate or in transit: only people can act. */
-export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[], at: Date): object[] {
+export function haltedOnTheWay(standing: CaseSnapshot, reasons: readonly string[], at: Date): object[] {
   const isOnTheWay = standing.stored.state === 'departed' || standing.stored.state === 'departed-outside';
   return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
 }
@@ -34,7 +34,7 @@ export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[
 const HER_CHOICES = ['shareWithPartner', 'shareWithOriginAuthorities', 'monitoringChoice'];
 
 /** She was cleared on what the file said before. That of a removal is only being filled in. An alert names no fact. */
-function isWarnedOfAnew({ stored }: CaseStanding, before: Facts, after: Facts): boolean {
+function isWarnedOfAnew({ stored }: CaseSnapshot, before: Facts, after: Facts): boolean {
   const changed = Object.entries(after).filter(([name, value]) => value !== before[name as keyof Facts] && !HER_CHOICES.includes(name));
   return (
     stored.state === 'departed' && changed.some(([name, value]) => typeof value === 'string' && isGrave({ name, value, companion: null }))
@@ -45,7 +45,7 @@ const says = (facts: Facts, code: ConsentCode, given: boolean): boolean =>
   Object.entries(consentFacts(code, given)).every(([name, value]) => facts[name as keyof Facts] === value);
 
 /** AL-15 where the return itself is no longer agreed to. */
-export const noLongerAgrees = (standing: CaseStanding, at: Date): object[] => [
+export const noLongerAgrees = (standing: CaseSnapshot, at: Date): object[] => [
   raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] }),
 ];
 
@@ -55,7 +55,7 @@ export const noLongerAgrees = (standing: CaseStanding, at: Date): object[] => [
  * `areFewer`: somebody was taken off the return, and the others were cleared with that parent or child beside them.
  */
 export function factAlerts(
-  standing: CaseStanding,
+  standing: CaseSnapshot,
   before: Facts,
   after: Facts,
   at: Date,
@@ -81,7 +81,7 @@ export function factAlerts(
 }
 
 /** AL-16: who is put on a return after its cleared departure has left with nothing reviewed or decided, unless born since. */
-export function joinedAfterDeparture(standing: CaseStanding, birthDates: readonly (string | undefined)[], at: Date): object[] {
+export function joinedAfterDeparture(standing: CaseSnapshot, birthDates: readonly (string | undefined)[], at: Date): object[] {
   const { departure } = standing;
   if (departure === null || departure.outside) return [];
   const hasLeft = birthDates.some((born) => born === undefined || born <= dayOf(departure.departedAt));
@@ -95,7 +95,7 @@ export function withWithdrawal(alerts: readonly object[], withdrawal: readonly o
 }
 
 /** AL-01 for every return; AL-04 at once for a child, under the key that the derivation raises it with after the review. */
-export function registrationAlerts(standing: CaseStanding, { facts }: PreparedRevision, at: Date): object[] {
+export function registrationAlerts(standing: CaseSnapshot, { facts }: PreparedRevision, at: Date): object[] {
   return [
     raised('AL-01', standing, { at }),
     ...(facts.isChild === 'yes' ? [raised('AL-04', standing, { at })] : []),

@@ -5,7 +5,7 @@ import { ActService } from '../../case/act/act.service.js';
 import type { NewAct } from '../../case/act/act.service.js';
 import { keptRefusal } from '../../case/approval-rules/active-refusal.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { loggedRecord } from './recorded-digest.js';
 import { putOnRecord, repeatedRevision } from './repeated-revision.service.js';
@@ -13,7 +13,7 @@ import type { Unwanted } from './repeated-revision.service.js';
 
 /** A revision that says her no and nothing else. Needs no key and judges no fact: neither may undo it. */
 @Injectable()
-export class BareRevisionService {
+export class RefusalRevisionService {
   constructor(
     private readonly acts: ActService,
     private readonly states: CaseStateService,
@@ -23,7 +23,7 @@ export class BareRevisionService {
   /** Within an act, the return locked. None is made where the record says so already. */
   async record(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     by: Pick<NewAct, 'caller' | 'right' | 'details'>,
     unwanted: Unwanted,
     at: Date,

@@ -4,7 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { KeptRefusal } from '../../case/approval-rules/active-refusal.js';
 import { withTracing } from './added-services.js';
 import { insertCaseRows } from '../case-rows.queries.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { loadCurrentCase } from './current-case.queries.js';
 import { evidenceOnFile } from '../evidence/evidence-on-file.js';
 import { factsOnRecord } from './facts-on-record.js';
@@ -35,7 +35,7 @@ export interface RepeatedRevision {
  */
 export async function repeatedRevision(
   tx: Tx,
-  { returnId, caseRef, revision: before }: CaseStanding,
+  { returnId, caseRef, revision: before }: CaseSnapshot,
   of: { readonly authority: string; readonly actId: string; readonly at: Date; readonly kept?: KeptRefusal } & Unwanted,
 ): Promise<RepeatedRevision> {
   const file = await loadCurrentCase(tx, returnId);
@@ -60,7 +60,7 @@ export async function repeatedRevision(
 }
 
 /** Once its act is on record. */
-export async function putOnRecord(tx: Tx, { returnId }: CaseStanding, { revision, row }: RepeatedRevision): Promise<void> {
+export async function putOnRecord(tx: Tx, { returnId }: CaseSnapshot, { revision, row }: RepeatedRevision): Promise<void> {
   await insertCaseRows(tx, { revisions: [row] });
   await raiseRevision(tx, returnId, revision);
 }

@@ -6,7 +6,7 @@ import { evidenceRetractionRefusal } from '../evidence/evidence-retraction.js';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { keepsName } from '../../person/facts/same-person.js';
 import type { OpenedCase } from './case-file.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { newcomers, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -14,7 +14,7 @@ import { originsOf } from './statement-authors.queries.js';
 
 export const AUTHORITY: readonly string[] = ['officer', 'senior-officer'];
 
-export function refuseTakingBack({ userId, organisation, roles }: Caller, standing: CaseStanding, origins: readonly RecordOrigin[]): void {
+export function refuseTakingBack({ userId, organisation, roles }: Caller, standing: CaseSnapshot, origins: readonly RecordOrigin[]): void {
   const isAuthority = organisation === standing.organisation && roles.some((role) => AUTHORITY.includes(role));
   const isSenior = mayDoPart('take-finding-back', roles);
   for (const origin of origins) {
@@ -54,7 +54,7 @@ export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, nex
 }
 
 /** Who was stopped, or missed at the arrival, may never arrive. */
-function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseStanding): boolean {
+function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseSnapshot): boolean {
   if (stored.state !== 'departed' || departure === null || halts.includes('stop') || halts.includes('person-missing')) return false;
   return !arrivals.some(({ kind, at }) => kind === 'missed' && at >= departure.departedAt);
 }
@@ -63,7 +63,7 @@ function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseStand
  * `correction-on-the-way` 409: as another person she has agreed to nothing and cannot be asked, so the partner who waits would lose her
  * name and flight. That somebody of another name has left is heard.
  */
-export function refuseCorrectionOnTheWay(standing: CaseStanding, { file }: OpenedCase, next: NextRevision): void {
+export function refuseCorrectionOnTheWay(standing: CaseSnapshot, { file }: OpenedCase, next: NextRevision): void {
   if (!isTravellingAsPlanned(standing)) return;
   const persons = personsLeftOut(file, next).filter((gone) =>
     newcomers(file, next).some(({ input }) => keepsName(file.identities.get(gone), input.identity)),

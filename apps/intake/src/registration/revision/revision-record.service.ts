@@ -24,7 +24,7 @@ import { nextFacts } from './outdated-answers.js';
 import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import { insertCaseRows } from '../case-rows.queries.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { changedValues } from './changed-values.js';
 import { factsOnRecord } from './facts-on-record.js';
 import type { TakenOff } from './grave-fact.service.js';
@@ -63,7 +63,7 @@ export interface Revised {
 /** A revision that nothing forbids. */
 export interface AllowedRevision extends TakenOff {
   readonly caller: Caller;
-  readonly standing: CaseStanding;
+  readonly standing: CaseSnapshot;
   readonly revising: Revising;
   readonly patch: ReturnPatch;
   readonly opened: OpenedCase;

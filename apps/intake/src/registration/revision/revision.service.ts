@@ -16,7 +16,7 @@ import type { PersonInput } from '../../person/identity/read-persons.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { withTracing } from './added-services.js';
 import { CaseFileService } from './case-file.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { loadCurrentCase } from './current-case.queries.js';
 import { FieldReading } from '../../person/field-reading.js';
 import { graveAgain, takeGraveFactsOff } from './grave-fact.service.js';
@@ -75,7 +75,7 @@ export class RevisionService {
   /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person`, `correction-on-the-way` and `word-of-the-person` 409, `invalid-fields` 422. */
   revise(caller: Caller, of: Omit<OfCase, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
     const right = { ...of, right: revising.right };
-    const read = (standing: CaseStanding, now: Date): ReturnPatch => {
+    const read = (standing: CaseSnapshot, now: Date): ReturnPatch => {
       const outsider = standing.organisation !== caller.organisation || !caller.roles.some((role) => AUTHORITY.includes(role));
       const reading = new FieldReading();
       const context = { today: dayOf(now), roles: caller.roles, window: standing.current?.window ?? null, outsider };
@@ -86,7 +86,7 @@ export class RevisionService {
     // Whoever is new has the same reference before the lock and under it: it is what the key is kept by.
     const drawn: string[] = [];
     const refAt = (index: number): string => (drawn[index] ??= newId());
-    const act = (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<Revised>> =>
+    const act = (tx: Tx, standing: CaseSnapshot, now: Date): Promise<Performed<Revised>> =>
       this.change(tx, caller, standing, revising, read(standing, now), now, refAt);
     return this.cases.perform(caller, right, act, (tx, standing, now) =>
       named(tx, caller, standing.returnId, read(standing, now).persons ?? [], refAt),
@@ -97,7 +97,7 @@ export class RevisionService {
   async change(
     tx: Tx,
     caller: Caller,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     revising: Revising,
     stated: ReturnPatch,
     now: Date,

@@ -21,18 +21,18 @@ import {
 } from '../../../test/standing.js';
 import { timeToObject } from '../../travel/departure/departure-obstacles.js';
 import type { DepartureRecord } from '../../travel/departure/departure-obstacles.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { whoseTurn } from '../../case/state/whose-turn.js';
 
 /** Domain reference 3.4, as far as intake judges it: which state, and which alerts stand. */
-const bar = (code: string): Partial<CaseStanding> => ({
+const bar = (code: string): Partial<CaseSnapshot> => ({
   review: reviewed({ safeguards: safeguards({ open: [{ code, effect: 'absolute-bar' }] }) }),
 });
-const open = (code: string): Partial<CaseStanding> => ({ review: reviewed({ safeguards: safeguards({ open: [code] }) }) });
+const open = (code: string): Partial<CaseSnapshot> => ({ review: reviewed({ safeguards: safeguards({ open: [code] }) }) });
 const digest = { outcomeDigest: 'e'.repeat(64) };
 
-const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, state: string, alerts: readonly string[]])[] = [
+const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, state: string, alerts: readonly string[]])[] = [
   ['identification pending or its refusal contested, enforced: bar SG-16', readyCase(bar('SG-16')), 'blocked', ['AL-02']],
   ['identification pending, own wish: SG-17', readyCase(open('SG-17')), 'blocked', []],
   ['reflection period running, enforced: bar SG-18', readyCase(bar('SG-18')), 'blocked', ['AL-02']],
@@ -228,7 +228,7 @@ test.each(SITUATIONS)('3.4 %s', (_, standing, state, alerts) => {
 });
 
 test('AL-04 stands while a revision waits for its review: a paper that is filed registers no child anew', () => {
-  const standsAfter = (attention: string[], { stored, ...rest }: CaseStanding): boolean =>
+  const standsAfter = (attention: string[], { stored, ...rest }: CaseSnapshot): boolean =>
     deriveState({ ...rest, stored: { ...stored, attention } }, NOW).attention.some(({ key }) => key === 'AL-04');
   expect(standsAfter(['AL-04'], registeredCase())).toBe(true);
   expect(standsAfter([], registeredCase())).toBe(false);
@@ -306,11 +306,11 @@ test('what is open says why it stands: declined turns the standing', () => {
 });
 
 test('8.2: an adult who goes of the own wish may decline a service after counselling; a child, an enforced return, a named service may not', () => {
-  const without = (service: string): Partial<CaseStanding> => ({
+  const without = (service: string): Partial<CaseSnapshot> => ({
     confirmations: [{ ...CONFIRMATION, services: EIGHT.filter((code) => code !== service) }],
     declinedByPerson: [service as 'SV-08'],
   });
-  const stateOf = (differences: Partial<CaseStanding>): string => deriveState(readyCase(differences), NOW).state;
+  const stateOf = (differences: Partial<CaseSnapshot>): string => deriveState(readyCase(differences), NOW).state;
   expect(stateOf(without('SV-08'))).toBe('ready-for-decision');
   expect(stateOf({ ...without('SV-08'), review: reviewed({ child: true, safeguards: safeguards({ child: true }) }) })).toBe(
     'awaiting-support',
@@ -333,9 +333,9 @@ test('8.2: an adult who goes of the own wish may decline a service after counsel
 });
 
 describe('time alone', () => {
-  const next = (standing: CaseStanding): string | undefined => deriveState(standing, NOW).nextChangeAt?.toISOString();
+  const next = (standing: CaseSnapshot): string | undefined => deriveState(standing, NOW).nextChangeAt?.toISOString();
 
-  test.each<[string, CaseStanding, string | undefined]>([
+  test.each<[string, CaseSnapshot, string | undefined]>([
     ['T-01 one hour after registration', registeredCase({ current: { ...CURRENT, recordedAt: NOW } }), '2026-03-02T10:00:00.000Z'],
     ['a week before the planned date (AL-05)', readyCase(), '2026-03-16T00:00:00.000Z'],
     ['the review ends', readyCase({ review: reviewed({ validUntil: after(DAY) }) }), after(DAY).toISOString()],
@@ -377,7 +377,7 @@ describe('time alone', () => {
       readyCase({ objections: [OBJECTION] }),
       readyCase({ decisions: [{ ...FIRST, decidedAt: NOW }], review: reviewed({ overallLevel: 'high' }) }),
     ];
-    const seen = (standing: CaseStanding, at: Date): string => {
+    const seen = (standing: CaseSnapshot, at: Date): string => {
       const derived = deriveState(standing, at);
       return [derived.state, derived.reasons, derived.attention.map(({ key }) => key), whoseTurn(standing, derived, at).about].join(' ');
     };

@@ -17,7 +17,7 @@ interface Look {
 
 /** Links once more what was registered or acted on since the last look, however long ago that was: a draft is as old as it likes when it is submitted. */
 @Injectable()
-export class SecondLookService {
+export class DuplicateRescanService {
   private look: Look | undefined;
 
   constructor(

@@ -21,7 +21,7 @@ import { act, addPaper, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SAR
 import type { CaseFile } from '../../../test/case-file.js';
 import { ErasureService } from '../../privacy/erasure/erasure.service.js';
 import { SamePersonWorker } from './same-person.worker.js';
-import { SecondLookService } from './duplicate-rescan.service.js';
+import { DuplicateRescanService } from './duplicate-rescan.service.js';
 
 let intake: ActingIntake;
 let south: pg.Client;
@@ -117,7 +117,7 @@ test('the second look goes on after a full page, and sees every act once', async
     }
   }
   // Not the one of the worker, which would turn the pages too.
-  const looks = new SecondLookService(intake.app.get(transactionsToken('worker')), intake.app.get(Outbox), intake.clock);
+  const looks = new DuplicateRescanService(intake.app.get(transactionsToken('worker')), intake.app.get(Outbox), intake.clock);
   while ((await looks.next(new OneByOne())) > 0);
   expect(seen.filter((each) => each === caseRef)).toHaveLength(2);
 });

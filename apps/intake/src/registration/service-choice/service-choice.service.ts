@@ -10,7 +10,7 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { NO_PATCH } from '../revision/read-patch.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { RevisionService } from '../revision/revision.service.js';
@@ -87,7 +87,7 @@ export class ServiceChoiceService {
   }
 
   /** Also where a rule requires it already: her yes outlasts the rule. One from before her no starts nothing. */
-  private async startTracing(tx: Tx, caller: Caller, standing: CaseStanding, now: Date): Promise<readonly object[]> {
+  private async startTracing(tx: Tx, caller: Caller, standing: CaseSnapshot, now: Date): Promise<readonly object[]> {
     if (await hasNoToTracing(tx, standing.returnId)) return [];
     const revising = { right: 'return.service-choice', kind: 'revise' } as const;
     return (await this.revisions.change(tx, caller, standing, revising, { ...NO_PATCH, wantsTracing: true }, now)).alerts ?? [];

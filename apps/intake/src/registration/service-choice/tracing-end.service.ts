@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import type { TracingEnd } from '../../case/act/case-act.service.js';
-import { BareRevisionService } from '../revision/refusal-revision.service.js';
+import { RefusalRevisionService } from '../revision/refusal-revision.service.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { addsUnwantedTracing } from './service-choice.queries.js';
@@ -11,7 +11,7 @@ import { addsUnwantedTracing } from './service-choice.queries.js';
 @Injectable()
 export class TracingEndService implements TracingEnd {
   constructor(
-    private readonly bare: BareRevisionService,
+    private readonly bare: RefusalRevisionService,
     private readonly states: CaseStateService,
   ) {}
 

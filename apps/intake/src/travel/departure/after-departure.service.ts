@@ -7,7 +7,7 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import { whereToMeetCleared } from '../../case/projections/arrival/arrival.service.js';
-import type { CaseStanding, LiveDeparture } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot, LiveDeparture } from '../../case/state/case-snapshot.js';
 import { arrivalOf } from '../../case/state/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
 import { departureCutShort, isDivertedSince } from './departure.queries.js';
@@ -131,7 +131,7 @@ export class AfterDepartureService {
   }
 }
 
-function travelling(standing: CaseStanding): LiveDeparture {
+function travelling(standing: CaseSnapshot): LiveDeparture {
   const { departure } = standing;
   if (departure === null) throw new Problem('not-travelling', 409, 'No departure is on record.');
   if (arrivalOf(standing) !== null) throw new Problem('already-arrived', 409, 'The arrival is confirmed.');

@@ -13,7 +13,7 @@ import {
   safeguards,
   telling,
 } from '../../../test/standing.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { requiredRechecks } from '../recheck/recheck-kind.js';
 import { departureObstacles, timeToObject } from './departure-obstacles.js';
@@ -70,7 +70,7 @@ const RELATIVE = {
   hasChildHere: false,
 };
 
-function travelling(differences: Partial<CaseStanding> = {}): CaseStanding {
+function travelling(differences: Partial<CaseSnapshot> = {}): CaseSnapshot {
   const [confirmation] = readyCase().confirmations;
   return approvedCase({
     current: TODAY,
@@ -80,7 +80,7 @@ function travelling(differences: Partial<CaseStanding> = {}): CaseStanding {
   });
 }
 
-function obstacles(differences: Partial<CaseStanding> = {}, record: Partial<DepartureRecord> = {}, departedAt = NOW): string[] {
+function obstacles(differences: Partial<CaseSnapshot> = {}, record: Partial<DepartureRecord> = {}, departedAt = NOW): string[] {
   const standing = travelling(differences);
   return departureObstacles(
     standing,
@@ -155,7 +155,7 @@ test('G-11: for a changed hour of arrival nobody leaves before whoever leads the
   expect(obstacles({}, { ...changed, acceptedArrivalAt: after(8 * HOUR) })).toEqual([]);
 });
 
-test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date]>([
+test.each<[string, string, Partial<CaseSnapshot>, Partial<DepartureRecord>, Date]>([
   ['case', 'the approval is suspended', { approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } } }, {}, NOW],
   ['case', 'there never was an approval', { approval: null }, {}, NOW],
   ['case', 'the person is on the way already', { departure: DEPARTURE }, {}, NOW],
@@ -339,7 +339,7 @@ test.each<[Partial<FamilyMember>, string[]]>([
 });
 
 test('T-08 is ten working days for high, critical, a child and a lift, and runs from the last one told', () => {
-  const end = (differences: Partial<CaseStanding>, record: Partial<DepartureRecord> = {}): string | undefined =>
+  const end = (differences: Partial<CaseSnapshot>, record: Partial<DepartureRecord> = {}): string | undefined =>
     timeToObject(travelling(differences), {
       ...RECORD,
       notifications: [telling(['person', 'guardian'], after(-14 * DAY))],

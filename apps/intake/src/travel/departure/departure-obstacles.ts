@@ -8,8 +8,8 @@ import type { UnplannedStop } from '../../case/clearance/unplanned-stop.js';
 import { decisionWeight } from '../../case/approval-rules/signature-obstacles.js';
 import { daysToObject, laterOf, objectionWindowWorkingDays } from '../notified/objection-window.js';
 import type { DaysToObject } from '../notified/objection-window.js';
-import type { ApprovalStanding } from '../../case/state/approval-status.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { ApprovalStatus } from '../../case/state/approval-status.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { RECHECK_WINDOW_HOURS, requiredRechecks } from '../recheck/recheck-kind.js';
 import type { RecheckKind } from '../recheck/recheck-kind.js';
 import { isMetByAnotherSince } from '../../case/projections/support/partner-change.js';
@@ -122,7 +122,7 @@ export function partiesToTell(child: boolean, represented: boolean): ToldParty[]
 type ToldRecord = Pick<DepartureRecord, 'notifications' | 'calendar' | 'represented' | 'signedAt'>;
 
 /** Of each who has to be told of the approval, the first telling that counts. Nobody has to without an approval. */
-function tellings(standing: CaseStanding, record: ToldRecord): { party: ToldParty; telling: Notification | undefined }[] {
+function tellings(standing: CaseSnapshot, record: ToldRecord): { party: ToldParty; telling: Notification | undefined }[] {
   const { approval } = standing;
   const { signedAt } = record;
   if (approval === null || signedAt === null) return [];
@@ -138,11 +138,11 @@ function tellings(standing: CaseStanding, record: ToldRecord): { party: ToldPart
 }
 
 /** For whom T-08 waits. */
-export const stillToTell = (standing: CaseStanding, record: ToldRecord): ToldParty[] =>
+export const stillToTell = (standing: CaseSnapshot, record: ToldRecord): ToldParty[] =>
   tellings(standing, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
 
 /** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
-export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysToObject | null {
+export function timeToObject(standing: CaseSnapshot, record: ToldRecord): DaysToObject | null {
   const needed = tellings(standing, record);
   const first = needed.flatMap(({ telling }) => telling ?? []);
   if (needed.length === 0 || first.length < needed.length) return null;
@@ -216,7 +216,7 @@ export function isStranded(child: FamilyMember, others: readonly FamilyMember[])
  * life (SG-27; ECHR 8, CRC 9). Who is whose child is not on record, so it is asked of every adult.
  */
 export function leavesChildUnassessed(
-  { review }: CaseStanding,
+  { review }: CaseSnapshot,
   { family, adultAlong }: Pick<DepartureRecord, 'family' | 'adultAlong'>,
 ): boolean {
   const notApplied = review?.safeguards.na ?? [];
@@ -232,7 +232,7 @@ function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureReco
   return parentElsewhere && !family.some((other) => other.returnId === namedParent && other.adult && leavesAlong(other));
 }
 
-function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
+function timeObstacles({ current, approval }: CaseSnapshot, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;
   const shifted = (hours: number): string => dayOf(addHours(departedAt, hours));
   return [
@@ -246,13 +246,13 @@ function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, no
 }
 
 /** G-11. */
-function preDepartureCheckObstacles(standing: CaseStanding, record: DepartureRecord, departedAt: Date): GuardObstacle[] {
+function preDepartureCheckObstacles(standing: CaseSnapshot, record: DepartureRecord, departedAt: Date): GuardObstacle[] {
   const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
   return failing('G-11', [...unanswered.map(({ kind }) => kind), ...(isHourOpen(record) ? ['arrival-hour'] : [])]);
 }
 
 /** G-13. A departure is recorded up to half a day before the journey leaves, which lengthens no approval. */
-function expiryObstacles({ approval }: CaseStanding, { departsAt }: DepartureRecord, now: Date): GuardObstacle[] {
+function expiryObstacles({ approval }: CaseSnapshot, { departsAt }: DepartureRecord, now: Date): GuardObstacle[] {
   const leavesAt = departsAt !== null && departsAt > now ? departsAt : now;
   return failing('G-13', approval !== null && dueAt('T-16', approval.grantedAt) < leavesAt ? ['T-16'] : []);
 }
@@ -260,7 +260,7 @@ function expiryObstacles({ approval }: CaseStanding, { departsAt }: DepartureRec
 const caseObstacle = (code: string, applies: boolean): GuardObstacle[] => failing('case', applies ? [code] : []);
 
 /** G-14, and the rules that keep a child with its parent. */
-function familyObstacles(standing: CaseStanding, record: DepartureRecord): GuardObstacle[] {
+function familyObstacles(standing: CaseSnapshot, record: DepartureRecord): GuardObstacle[] {
   const alone = record.family.filter(isWaitedFor).map(({ returnId }) => returnId);
   // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
@@ -285,8 +285,8 @@ export interface DepartureFindings {
 
 /** Everything that blocks a cleared departure, by the guard table. What fails here can still be recorded as `departed-outside`. */
 export function departureObstacles(
-  standing: CaseStanding,
-  judged: { readonly clearance: Clearance; readonly approval: ApprovalStanding },
+  standing: CaseSnapshot,
+  judged: { readonly clearance: Clearance; readonly approval: ApprovalStatus },
   record: DepartureRecord & DepartureFindings,
   departedAt: Date,
   now: Date,

@@ -46,7 +46,7 @@ import { DueService } from '../../case/due/due.service.js';
 import { ErasureService } from '../../privacy/erasure/erasure.service.js';
 import { obstacleToAsking } from '../../documents/evidence-request/evidence-request.queries.js';
 import { daysToObject } from '../notified/objection-window.js';
-import { loadCaseStandings } from '../../case/state/case-snapshot.queries.js';
+import { loadCaseSnapshots } from '../../case/state/case-snapshot.queries.js';
 import { countQuarter } from '../../oversight/statistics/statistics.queries.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
 
@@ -475,7 +475,7 @@ describe('a revision abroad, when the papers have ended', () => {
     const file = await departed();
     await revised(file);
     const doubted = async (): Promise<unknown> => {
-      const departure = (await worker().run(SYSTEM, (tx) => loadCaseStandings(tx, [file.returnId])))[0]?.departure;
+      const departure = (await worker().run(SYSTEM, (tx) => loadCaseSnapshots(tx, [file.returnId])))[0]?.departure;
       return [departure?.ages?.concernsChild, departure?.clearedOn?.isConsentDisputed];
     };
     expect(await doubted()).toEqual([false, false]);

@@ -10,13 +10,13 @@ import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import type { GuardObstacle } from '../../case/clearance/guard-table.js';
 import { refuseObstacles } from '../../decision/approval/not-cleared.service.js';
 import { consentObstacles } from '../../decision/approval/signing.service.js';
-import { standingQuestion } from '../../decision/approval/freshness-question.js';
+import { freshnessQuestion } from '../../decision/approval/freshness-question.js';
 import { isAbout } from '../../decision/approval/freshness.js';
-import { StandingService } from '../../decision/approval/freshness.service.js';
+import { FreshnessService } from '../../decision/approval/freshness.service.js';
 import { journeyTooLong } from '../journey/journey-length.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { TakenJourney } from '../journey/journey.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import { audienceOf } from '../../case/state/state-change.js';
@@ -42,7 +42,7 @@ interface DepartedFields {
 }
 
 /** Whether review and support of another of the family stand by live answers (G-10). */
-type StillStands = (other: CaseStanding) => boolean;
+type StillStands = (other: CaseSnapshot) => boolean;
 /** Before anybody is asked, what is on record is taken to stand. */
 const UNASKED: StillStands = () => true;
 
@@ -53,7 +53,7 @@ interface Moment {
 }
 
 /** Starts T-10 and the arrival side, for cleared departures and for others alike (domain reference 3.1 rows 5 and 5a). */
-export function departedAnnouncement(standing: CaseStanding, { departedAt, scheduledArrivalAt, outside }: DepartedFields): Announcement {
+export function departedAnnouncement(standing: CaseSnapshot, { departedAt, scheduledArrivalAt, outside }: DepartedFields): Announcement {
   const { review } = standing;
   return {
     returnId: standing.returnId,
@@ -76,24 +76,24 @@ export class DepartureService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly related: RelatedCasesService,
-    private readonly standings: StandingService,
+    private readonly freshness: FreshnessService,
     private readonly journeys: JourneyService,
   ) {}
 
   /** G-02 to G-14 with live answers. `already-departed`, `not-cleared` 409 with every obstacle, `standing-unknown` 503, `revision-changed` 412. */
   async depart(caller: Caller, caseRef: string, revision: number, dto: DepartureDto): Promise<Departed & CaseAnswer> {
     const of = { caseRef, revision, right: 'return.depart', wholeParty: true } as const;
-    const { own, along } = await this.standings.askAtDeparture(caller, of, async (tx, standing, now) => {
+    const { own, along } = await this.freshness.askAtDeparture(caller, of, async (tx, standing, now) => {
       refuseDeparted(standing);
       const { family } = await this.refuseUncleared(tx, standing, dto, now);
       const leaving = family.filter(({ cleared, travelsAlong }) => cleared && travelsAlong).map(({ returnId }) => returnId);
       return leaving.length === 0 ? [] : (await this.cases.party(tx, standing)).filter((other) => leaving.includes(other.caseRef));
     });
-    const stillStands = (other: CaseStanding): boolean => along.some((live) => isAbout(live, standingQuestion(other)));
+    const stillStands = (other: CaseSnapshot): boolean => along.some((live) => isAbout(live, freshnessQuestion(other)));
     return this.cases.perform(caller, of, async (tx, standing, now) => {
       refuseDeparted(standing);
       const { departedAt, journey } = await this.refuseUncleared(tx, standing, dto, now, stillStands);
-      this.standings.requireAbout(own, standing);
+      this.freshness.requireAbout(own, standing);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'depart',
         caller,
@@ -163,7 +163,7 @@ export class DepartureService {
   /** Everything that stands in the way, in one list; else the hour and the journey of the departure. */
   private async refuseUncleared(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     dto: DepartureDto,
     now: Date,
     stillStands = UNASKED,
@@ -183,7 +183,7 @@ export class DepartureService {
   /** Runs the departure guards. `journeys`: those that the return may be on; null skips the journey check. */
   async obstacles(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     derived: DerivedState,
     record: DepartureRecord,
     journeys: readonly TakenJourney[] | null,
@@ -200,7 +200,7 @@ export class DepartureService {
   /** What departure on this journey asks besides the standing of the case. */
   async recordOf(
     tx: Tx,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     journey: TakenJourney | undefined,
     { now, departedAt = now, stillStands = UNASKED }: Moment,
   ): Promise<DepartureRecord> {
@@ -214,10 +214,10 @@ export class DepartureService {
       if (other.returnId === standing.returnId || !stillStands(other)) continue;
       if (await this.mayBoard(tx, other, journey, departedAt, now)) cleared.push(other.caseRef);
     }
-    const seenBy = async (one: CaseStanding) =>
+    const seenBy = async (one: CaseSnapshot) =>
       familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null, departedAt), cleared);
-    const hiddenFrom = async (one: CaseStanding) => memberElsewhere(await familyElsewhere(tx, one.returnId));
-    const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
+    const hiddenFrom = async (one: CaseSnapshot) => memberElsewhere(await familyElsewhere(tx, one.returnId));
+    const withChildren = async (one: CaseSnapshot): Promise<FamilyMember[]> => {
       const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
       const seen: FamilyMember[] = [];
       for (const member of family) {
@@ -246,7 +246,7 @@ export class DepartureService {
     };
   }
 
-  private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {
+  private async recordAlone(tx: Tx, standing: CaseSnapshot, journey: TakenJourney | undefined): Promise<DepartureRecord> {
     const departsAt = journey === undefined ? null : new Date(journey.departsAt);
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
     return {
@@ -260,7 +260,7 @@ export class DepartureService {
   }
 
   /** G-14: an approval is not enough. A child's time to object is twice its mother's, and it would be left at the gate. */
-  private async mayBoard(tx: Tx, other: CaseStanding, journey: TakenJourney | undefined, departedAt: Date, now: Date): Promise<boolean> {
+  private async mayBoard(tx: Tx, other: CaseSnapshot, journey: TakenJourney | undefined, departedAt: Date, now: Date): Promise<boolean> {
     const derived = deriveState(other, now);
     if (derived.state !== 'approved') return false;
     // Nobody knows which of two journeys the other will take (`several-journeys`).
@@ -273,13 +273,13 @@ export class DepartureService {
   }
 
   /** The part of it that is on record in the case itself: for this nobody else of the family is locked. */
-  ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding): Promise<StoredDepartureRecord> {
+  ownRecordOf(tx: Tx, { returnId, approval }: CaseSnapshot): Promise<StoredDepartureRecord> {
     return departureRecord(tx, returnId, approval === null ? null : { revision: approval.decisionRevision, attempt: approval.attempt });
   }
 }
 
 /** Whoever has promised to meet her waits for another day, and is not among those whom AL-16 is for. */
-function removalAlerts(standing: CaseStanding, subject: string, at: Date): object[] {
+function removalAlerts(standing: CaseSnapshot, subject: string, at: Date): object[] {
   const toPartners = raised('AL-27', standing, { at, subject, severity: 'critical', reasons: ['left-unplanned'] });
   const { code, reason, invited } = REMOVAL_ALERT;
   const audience = [...audienceOf(code, standing), ...invited.map((role) => ({ role }))];
@@ -297,7 +297,7 @@ export function refuseImpossibleArrival(arrivesAt: Date, departedAt: Date, wentO
   if (problem !== null) throw new FieldProblems([{ pointer: '#/scheduledArrivalAt', ...problem }]);
 }
 
-function refuseDeparted({ departure }: CaseStanding): void {
+function refuseDeparted({ departure }: CaseSnapshot): void {
   if (departure !== null) {
     throw new Problem('already-departed', 409, 'A departure is on record.', { departedAt: departure.departedAt.toISOString() });
   }

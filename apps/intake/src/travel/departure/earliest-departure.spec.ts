@@ -1,7 +1,7 @@
 import { USUAL_CALENDAR } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { after, CURRENT, DAY, EIGHT, NOW, OBJECTION, readyCase } from '../../../test/standing.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { supportCover } from '../../case/projections/support/support-cover.js';
 import { earliestDeparture } from './earliest-departure.js';
 
@@ -9,7 +9,7 @@ const request = (...services: ServiceCode[]) => ({ supportRequestId: 'any', part
 const ends = { 'EV-01': '2026-05-30', 'EV-07': null, 'EV-17': '2026-04-15', 'EV-28': '2026-02-28' };
 
 /** On Monday, 2 March 2026; the journey is planned for 23 to 25 March, and support is promised from the 20th. */
-test.each<[string, string, string, Partial<CaseStanding>, Date | null]>([
+test.each<[string, string, string, Partial<CaseSnapshot>, Date | null]>([
   ['when it is planned for, if nothing else takes longer', '2026-03-23', 'travel-window', {}, null],
   ['when support begins, if no day is planned', '2026-03-20', 'support', { current: { ...CURRENT, window: null } }, null],
   ['after the notice that a service needs, counted in days', '2026-05-01', 'SV-22', { supportRequest: request('SV-22') }, null],

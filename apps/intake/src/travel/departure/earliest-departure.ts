@@ -5,7 +5,7 @@ import type { SupportCover } from '../../case/projections/support/support-cover.
 import { decisionWeight } from '../../case/approval-rules/signature-obstacles.js';
 import { daysToObject, objectionWindowWorkingDays } from '../notified/objection-window.js';
 import type { DaysToObject } from '../notified/objection-window.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { dueAt } from '../../case/time/timers.js';
 
 /** Something that takes its time, and the first day on which it no longer keeps the person here. */
@@ -37,7 +37,7 @@ export interface KnownTimes {
 const latestOf = (days: readonly string[], now: Date): string => [dayOf(now), ...days].sort().at(-1) ?? dayOf(now);
 
 /** What comes before a decision: partners answer, objections are resolved, a withdrawn consent is left to rest. */
-function beforeDecision(standing: CaseStanding, { cover, coolingOffEnd }: KnownTimes, now: Date): Hold[] {
+function beforeDecision(standing: CaseSnapshot, { cover, coolingOffEnd }: KnownTimes, now: Date): Hold[] {
   const unresolved = standingObjections(standing).filter(({ resolution }) => resolution === null);
   return [
     ...(cover.uncovered.length === 0 ? [] : [{ code: 'T-04', day: dayOf(dueAt('T-04', now)) }]),
@@ -50,7 +50,7 @@ function beforeDecision(standing: CaseStanding, { cover, coolingOffEnd }: KnownT
  * The earliest day on which the person could leave if everybody took no longer than they may, from the timers, the support that is
  * promised, the notice that other services need, the travel window and the life of the evidence. What safeguards still ask of people has no time of its own.
  */
-export function earliestDeparture(standing: CaseStanding, times: KnownTimes, now: Date): EarliestDeparture {
+export function earliestDeparture(standing: CaseSnapshot, times: KnownTimes, now: Date): EarliestDeparture {
   const window = standing.current?.window ?? null;
   const before = beforeDecision(standing, times, now);
   const decided = startOf(

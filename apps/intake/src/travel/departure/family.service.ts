@@ -8,7 +8,7 @@ import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
 import { agesOf } from '../../case/state/case-snapshot.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { RelatedCasesService } from '../../registration/same-person/related-cases.service.js';
 import type { FamilyDto, FamilyRemovalDto } from './departure.dto.js';
@@ -20,11 +20,11 @@ const RIGHT = 'return.tie-family';
 const refusal = (detail: string): FieldProblems => new FieldProblems([{ pointer: '#/with', rule: 'party', detail }]);
 
 /** Not to her lawyer, as AL-37 goes otherwise: a couple often has the same one. */
-const toMonitors = (standing: CaseStanding, reason: string, at: Date): object =>
+const toMonitors = (standing: CaseSnapshot, reason: string, at: Date): object =>
   raised('AL-37', standing, { at, subject: subjectOf(newId()), reasons: [reason], audience: [{ role: 'monitor' }] });
 
 /** The id of its family, or `no-family` 409: a party of companions is none. */
-export async function requireFamily(tx: Tx, { partyId }: CaseStanding): Promise<string> {
+export async function requireFamily(tx: Tx, { partyId }: CaseSnapshot): Promise<string> {
   if (partyId === null || (await partyKind(tx, partyId)) !== 'family')
     throw new Problem('no-family', 409, 'This return belongs to no family.');
   return partyId;
@@ -33,8 +33,8 @@ export async function requireFamily(tx: Tx, { partyId }: CaseStanding): Promise<
 /** Whoever is not reviewed yet may be a child. */
 export async function requireGuardianHeard(
   tx: Tx,
-  { returnId }: CaseStanding,
-  party: readonly CaseStanding[],
+  { returnId }: CaseSnapshot,
+  party: readonly CaseSnapshot[],
   { guardianHeard }: { readonly guardianHeard?: string },
 ): Promise<void> {
   if (guardianHeard !== undefined) return;
@@ -63,12 +63,12 @@ export class FamilyService {
     const other = { caseRef: dto.with.toLowerCase(), right: RIGHT, isOnlyNamed: true } as const;
     if (own.caseRef === other.caseRef) throw refusal('must be another return');
     const both = [own, other].sort((one, two) => (one.caseRef < two.caseRef ? -1 : 1));
-    const record = async (tx: Tx, standing: CaseStanding) => {
+    const record = async (tx: Tx, standing: CaseSnapshot) => {
       const { actId } = await this.acts.record(tx, standing, { kind: 'tie-family', caller, right: RIGHT, reasons: dto.reasons });
       return { result: { actId } };
     };
     const tie = async (tx: Tx) => {
-      const standings: CaseStanding[] = [];
+      const standings: CaseSnapshot[] = [];
       for (const of of both) standings.push(await this.cases.lock(tx, caller, of));
       const untied = await wasUntied(
         tx,
@@ -126,7 +126,7 @@ export class FamilyService {
     });
   }
 
-  private async join(tx: Tx, { organisation }: Caller, standings: readonly CaseStanding[]): Promise<void> {
+  private async join(tx: Tx, { organisation }: Caller, standings: readonly CaseSnapshot[]): Promise<void> {
     const families: string[] = [];
     for (const { partyId } of standings) if (partyId !== null && (await partyKind(tx, partyId)) === 'family') families.push(partyId);
     if (families.length > 1) throw refusal(families[0] === families[1] ? 'is of this family already' : 'belongs to another family');

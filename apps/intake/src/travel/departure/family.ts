@@ -1,5 +1,5 @@
 import { agesOf } from '../../case/state/case-snapshot.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { FamilyMember } from './departure-obstacles.js';
 
 /** For which others of its family a return need not wait, by case reference. */
@@ -15,13 +15,13 @@ export interface LetGo {
 }
 
 /** Case references of the others who are known to be adults. */
-export const familyAdults = (standing: CaseStanding, party: readonly CaseStanding[]): string[] =>
+export const familyAdults = (standing: CaseSnapshot, party: readonly CaseSnapshot[]): string[] =>
   party.filter((other) => other.returnId !== standing.returnId && agesOf(other).isAdult).map(({ caseRef }) => caseRef);
 
 /** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
 export function familyOf(
-  standing: CaseStanding,
-  party: readonly CaseStanding[],
+  standing: CaseSnapshot,
+  party: readonly CaseSnapshot[],
   aboard: readonly string[] | undefined,
   { gone, separated, boarded, withChildHere }: LetGo,
   cleared: readonly string[],

@@ -3,7 +3,7 @@ import { HOUR_MS, messageOf, ReturnHourChanged } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { raised, subjectOf } from '../../case/act/alert-messages.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../../case/time/timers.js';
 import type { ToldLeg } from './itinerary.js';
 import { departuresBeside, hoursOfArrival, journeysOf } from './journey.queries.js';
@@ -28,7 +28,7 @@ export class JourneyNoticeService {
   /** A journey that is over is called off for who stayed: it is no news for those who flew. */
   async tellOfChange(
     tx: Tx,
-    affected: readonly CaseStanding[],
+    affected: readonly CaseSnapshot[],
     before: StoredJourney,
     saved: SavedVersion & Pick<StoredJourney, 'returns'>,
     now: Date,
@@ -43,7 +43,7 @@ export class JourneyNoticeService {
   }
 
   /** A second journey can be taken in the place of the first, and may end at another airport at the same hour: it is a change too. */
-  async tellOfSecond(tx: Tx, served: readonly CaseStanding[], planned: SavedVersion, now: Date): Promise<void> {
+  async tellOfSecond(tx: Tx, served: readonly CaseSnapshot[], planned: SavedVersion, now: Date): Promise<void> {
     const { journeyId, version, departsAt } = planned;
     const others = await departuresBeside(
       tx,
@@ -62,7 +62,7 @@ export class JourneyNoticeService {
    * may still travel on another journey, of which the partner has to hear again, or on none: then it is asked no more.
    * A first hour is sent whatever was promised so far: a yes on conditions may come later.
    */
-  async askWhoWaits(tx: Tx, standings: readonly CaseStanding[], saved: SavedLegs, at: Date): Promise<void> {
+  async askWhoWaits(tx: Tx, standings: readonly CaseSnapshot[], saved: SavedLegs, at: Date): Promise<void> {
     const returnIds = standings.map(({ returnId }) => returnId);
     const hours = await hoursOfArrival(tx, returnIds, saved.journeyId);
     const questions: object[] = [];
@@ -93,7 +93,7 @@ export class JourneyNoticeService {
 
 /** AL-27: every contact of every leg learns of the change, at once when somebody travels within 72 hours by either plan. */
 function alertsOf(
-  standings: readonly CaseStanding[],
+  standings: readonly CaseSnapshot[],
   journeyId: string,
   version: number,
   departures: readonly Date[],

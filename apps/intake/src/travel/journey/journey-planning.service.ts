@@ -13,7 +13,7 @@ import { notFound } from '../../case/act/roles-on-case.service.js';
 import { waitEnded } from '../../case/act/arrival-wait-alerts.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { itineraryHours, itineraryProblems, namesAnotherReceiver } from './itinerary.js';
@@ -121,7 +121,7 @@ export class JourneyPlanningService {
   private async write(tx: Tx, caller: Caller, journeyId: string, planned: Planned): Promise<JourneyHours> {
     const { kind, before, legs, noShow } = planned;
     const hours = this.plannedHours(planned, this.clock.now());
-    const standings = new Map<string, CaseStanding>();
+    const standings = new Map<string, CaseSnapshot>();
     for (const of of concernedBy(planned.returns, before)) standings.set(of.caseRef, await this.cases.lock(tx, caller, of));
     const now = this.clock.now();
     const affected = noShow === undefined ? [...standings.values()] : [stayedBehind(standings.get(noShow), hours.departsAt, now)];
@@ -182,7 +182,7 @@ export class JourneyPlanningService {
     return former != null && namesAnotherReceiver(legs, former) ? null : before.contactsStatedAt;
   }
 
-  private async rederive(tx: Tx, standings: readonly CaseStanding[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {
+  private async rederive(tx: Tx, standings: readonly CaseSnapshot[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {
     // A new journey ends the watch of an earlier one only where that has left (`booked_arrival`).
     const hasJourneyLeft = rewritten === undefined || rewritten.departsAt <= now;
     const before = new Map(standings.map((standing) => [standing.returnId, standing]));
@@ -202,7 +202,7 @@ export class JourneyPlanningService {
     return hours;
   }
 
-  private async refuseFor(tx: Tx, route: Route | null, served: readonly CaseStanding[], now: Date): Promise<void> {
+  private async refuseFor(tx: Tx, route: Route | null, served: readonly CaseSnapshot[], now: Date): Promise<void> {
     const refused: { caseRef: string; refusal: JourneyRefusal }[] = [];
     for (const standing of served) {
       const facts = await travelFactsOf(tx, standing.returnId);
@@ -221,7 +221,7 @@ const concernedBy = (returns: readonly string[] = [], before?: StoredJourney): O
   [...new Set([...returns, ...(before?.returns ?? [])])].sort().map((caseRef) => ({ caseRef, right: 'return.journey' }));
 
 /** Before it leaves, taking somebody off is a change of the journey, of which everybody on it hears. */
-function stayedBehind(standing: CaseStanding | undefined, departsAt: Date, now: Date): CaseStanding {
+function stayedBehind(standing: CaseSnapshot | undefined, departsAt: Date, now: Date): CaseSnapshot {
   if (standing === undefined || departsAt > now)
     throw new FieldProblems([{ pointer: '#/noShow', rule: 'no-show', detail: 'must be a return of this journey, once that has left' }]);
   if (standing.departure !== null) throw new Problem('not-before-departure', 409, 'The departure of this return is on record.');

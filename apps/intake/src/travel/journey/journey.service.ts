@@ -7,7 +7,7 @@ import { Clock } from '@safeguard/platform';
 import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { storedLeg, withoutReceiver } from './itinerary.js';
 import type { StoredLeg, ToldLeg } from './itinerary.js';
 import { findJourney, journeysOf, journeysServing, journeyTaken, travelFactsOf } from './journey.queries.js';
@@ -76,12 +76,12 @@ export class JourneyService {
   }
 
   /** Whether a journey serves the return that its own authority has planned, and no other could change. */
-  async isOnOwnJourney(tx: Tx, { returnId, organisation }: CaseStanding): Promise<boolean> {
+  async isOnOwnJourney(tx: Tx, { returnId, organisation }: CaseSnapshot): Promise<boolean> {
     return (await journeysOf(tx, returnId)).some((journey) => journey.organisation === organisation);
   }
 
   /** What was reviewed of the way and the days, as the plan stands now. */
-  async reviewedPlan(tx: Tx, standing: CaseStanding): Promise<ReviewedPlan> {
+  async reviewedPlan(tx: Tx, standing: CaseSnapshot): Promise<ReviewedPlan> {
     return planOf(standing, await travelFactsOf(tx, standing.returnId));
   }
 
@@ -134,7 +134,7 @@ export class JourneyService {
   }
 }
 
-export const planOf = ({ current }: CaseStanding, { transitCountries }: Pick<ReviewedPlan, 'transitCountries'>): ReviewedPlan => ({
+export const planOf = ({ current }: CaseSnapshot, { transitCountries }: Pick<ReviewedPlan, 'transitCountries'>): ReviewedPlan => ({
   window: current?.window ?? null,
   destinationCountry: current?.destinationCountry ?? null,
   destinationRegion: current?.destinationRegion ?? null,

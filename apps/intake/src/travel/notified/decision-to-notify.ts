@@ -1,5 +1,5 @@
-import { standingRefusal } from '../../case/approval-rules/active-refusal.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import { activeRefusal } from '../../case/approval-rules/active-refusal.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 
 export interface Told {
   readonly revision: number;
@@ -9,12 +9,12 @@ export interface Told {
 }
 
 /** The decision there is something to tell about: the one the newest approval goes back to, or the refusal that stands. */
-export function decisionToTell(standing: CaseStanding): Told | null {
+export function decisionToTell(standing: CaseSnapshot): Told | null {
   const { approval, decisions, closedAt } = standing;
   const refusals = decisions.filter(({ outcome }) => outcome === 'refuse');
   // A consent that is taken back revises a closed case too; its last decision stays what it was.
   const last = Math.max(approval?.decisionRevision ?? 0, ...refusals.map((each) => each.revision));
-  const refusal = closedAt === null ? standingRefusal(standing) : refusals.find((each) => each.revision === last);
+  const refusal = closedAt === null ? activeRefusal(standing) : refusals.find((each) => each.revision === last);
   if (refusal !== undefined)
     return { revision: refusal.revision, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
   if (approval === null) return null;

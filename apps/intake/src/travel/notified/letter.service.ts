@@ -12,7 +12,7 @@ import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
 import { DepartureService } from '../departure/departure.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import { byWeight } from '../../case/state/whose-turn.js';
@@ -83,7 +83,7 @@ export class LetterService {
   }
 
   /** As departure itself counts it: what the letter promises is what keeps the person here. */
-  private async timeToObject(tx: Tx, standing: CaseStanding, now: Date): Promise<TimeToObjectView | null> {
+  private async timeToObject(tx: Tx, standing: CaseSnapshot, now: Date): Promise<TimeToObjectView | null> {
     const record = await this.departures.ownRecordOf(tx, standing);
     const running = timeToObject(standing, record);
     if (running !== null) return { lastDay: running.lastDay, ifToldOn: null, stillToTell: [] };

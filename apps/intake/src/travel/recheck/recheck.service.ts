@@ -9,7 +9,7 @@ import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { suspendApproval } from '../../case/state/approval-suspension.service.js';
 import { noLongerAgrees, withWithdrawal } from '../../registration/revision/case-alerts.js';
-import type { CaseStanding } from '../../case/state/case-snapshot.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { NO_PATCH } from '../../registration/revision/read-patch.js';
 import type { ReturnPatch } from '../../registration/revision/read-patch.js';
 import { RevisionService } from '../../registration/revision/revision.service.js';
@@ -21,7 +21,7 @@ import { awaitsPaper } from './recheck.queries.js';
 const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
 /** Anybody's no is heard. A counsellor says yes to the consent only, and sees no more of the file (domain reference 2). */
-async function refuseUnfoundedYes(tx: Tx, caller: Caller, standing: CaseStanding, { kind, personRef }: RecheckDto): Promise<void> {
+async function refuseUnfoundedYes(tx: Tx, caller: Caller, standing: CaseSnapshot, { kind, personRef }: RecheckDto): Promise<void> {
   const isOfAuthority = standing.organisation === caller.organisation && caller.roles.some((role) => AUTHORITY.includes(role));
   if (kind !== 'consent' && !isOfAuthority)
     throw refusal('#/kind', 'consent-only', 'is for the authority to confirm; a counsellor confirms the consent');
@@ -79,7 +79,7 @@ export class RecheckService {
   }
 
   /** A rebooking raises no revision: a yes about the former flight would count for the new one. */
-  private async refuseRebooked(tx: Tx, { returnId }: CaseStanding, { readJourneys }: RecheckDto): Promise<void> {
+  private async refuseRebooked(tx: Tx, { returnId }: CaseSnapshot, { readJourneys }: RecheckDto): Promise<void> {
     if (readJourneys == null) return;
     const journeys = await this.journeys.takenBy(tx, returnId);
     const read = new Set(readJourneys);
@@ -91,7 +91,7 @@ export class RecheckService {
   private async takeBack(
     tx: Tx,
     caller: Caller,
-    standing: CaseStanding,
+    standing: CaseSnapshot,
     { personRef, whose, channel }: RecheckDto,
     saidAt: Date,
     now: Date,

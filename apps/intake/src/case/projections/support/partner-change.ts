@@ -1,6 +1,6 @@
 import { isHousing } from '@safeguard/contracts';
 import type { EvidenceKind, ServiceCode } from '@safeguard/contracts';
-import type { CaseStanding, Decision } from '../../state/case-snapshot.js';
+import type { CaseSnapshot, Decision } from '../../state/case-snapshot.js';
 
 /** Papers that are agreed with, and name, whoever gives these services: safety plan, a child's care, reception, treatment (domain reference 4.2). */
 const AGREED_WITH: readonly (readonly [EvidenceKind, readonly ServiceCode[]])[] = [
@@ -11,7 +11,7 @@ const AGREED_WITH: readonly (readonly [EvidenceKind, readonly ServiceCode[]])[] 
 ];
 
 /** G-09: kinds on file that are from before another partner took over what they speak of. They name people who will not be there. */
-export function agreedWithAnother({ current, takenOver }: CaseStanding): EvidenceKind[] {
+export function agreedWithAnother({ current, takenOver }: CaseSnapshot): EvidenceKind[] {
   const isOutdated = (kind: EvidenceKind, services: readonly ServiceCode[]): boolean =>
     takenOver.some(({ service, papersSince }) => services.includes(service) && !papersSince.includes(kind));
   return AGREED_WITH.flatMap(([kind, services]) =>
@@ -23,9 +23,9 @@ export function agreedWithAnother({ current, takenOver }: CaseStanding): Evidenc
 const ON_A_JOURNEY: readonly ServiceCode[] = ['SV-01', 'SV-02'];
 
 /** Whom a journey of that time tells her to go with may be of a partner that was barred since. */
-export const isMetByAnotherSince = ({ takenOver }: CaseStanding, plannedAt: Date): boolean =>
+export const isMetByAnotherSince = ({ takenOver }: CaseSnapshot, plannedAt: Date): boolean =>
   takenOver.some(({ service, since }) => ON_A_JOURNEY.includes(service) && since > plannedAt);
 
 /** Domain reference 3.4: another confirmation needs a new decision where the place differs from the one that was signed for. */
-export const isHousedElsewhereSince = ({ takenOver }: CaseStanding, { decidedAt }: Decision): boolean =>
+export const isHousedElsewhereSince = ({ takenOver }: CaseSnapshot, { decidedAt }: Decision): boolean =>
   takenOver.some(({ service, since }) => isHousing(service) && since > decidedAt);

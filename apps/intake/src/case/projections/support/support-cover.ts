@@ -1,7 +1,7 @@
 import { dayOf } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
 import { agesOf } from '../../state/case-snapshot.js';
-import type { CaseStanding } from '../../state/case-snapshot.js';
+import type { CaseSnapshot } from '../../state/case-snapshot.js';
 
 /** What is confirmed, and what is not, of what the current revision requires. */
 export interface SupportCover {
@@ -28,14 +28,14 @@ export function servicesNamed(residual: Residual): ServiceCode[] {
 }
 
 /** SG-23. The consent on which she left need not be renewed abroad: it counts until something is found against it. */
-function isInformed({ review, departure }: CaseStanding): boolean {
+function isInformed({ review, departure }: CaseSnapshot): boolean {
   if (review?.safeguards.met.includes('SG-23') === true) return true;
   const isDisputed = review?.safeguards.open.some(({ code, standing }) => code === 'SG-23' && standing === 'adverse') === true;
   return !isDisputed && departure?.clearedOn?.isConsentDisputed === false && departure.clearedOn.safeguards.met.includes('SG-23');
 }
 
 /** An adult who goes of the own wish, informed (SG-23), may decline a service after counselling, but none that a safeguard names. */
-export function declinedAfterCounselling(standing: CaseStanding): readonly ServiceCode[] {
+export function declinedAfterCounselling(standing: CaseSnapshot): readonly ServiceCode[] {
   const review = standing.review ?? standing.departure?.clearedOn ?? null;
   // With a child along, an adult still chooses for herself.
   const { isAdult, concernsChild } = agesOf(standing);
@@ -48,7 +48,7 @@ export function declinedAfterCounselling(standing: CaseStanding): readonly Servi
  * Coverage of the planned date, which is every day of the window, and of the place: each service by one standing confirmation
  * (domain reference 8.1). `support_cover` of the database guard is its twin until she has left.
  */
-export function supportCover(standing: CaseStanding, at: Date): SupportCover {
+export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
   const { current, supportRequest } = standing;
   const window = current?.window ?? null;
   const required = supportRequest?.services ?? null;
