@@ -44,6 +44,8 @@ const FRESH_MS = 5 * 60_000;
 interface MeshOptions {
   readonly signIn?: boolean;
   readonly environment?: Readonly<Record<string, string>>;
+  /** Runs once the databases exist and before the services start, with the settings that they will get. */
+  readonly beforeStart?: (mesh: Mesh, environment: Readonly<Record<string, string>>) => Promise<void> | void;
 }
 
 export type Answer = supertest.Response;
@@ -52,6 +54,8 @@ export type Service = Exclude<DatabaseService, 'intake-keys' | 'issuer'>;
 /** The five services in this process, over real databases and a real broker, used through the public door. */
 export class Mesh {
   readonly clock = new MovedClock();
+  /** Providers to replace in each service that starts from now on. */
+  overrides: readonly Override[] = [];
   private readonly apps = new Map<Service, NestFastifyApplication>();
   private readonly closers: (() => Promise<unknown>)[] = [];
   private readonly databases = new Map<DatabaseService, TestDatabase>();
@@ -67,12 +71,13 @@ export class Mesh {
    * With `signIn` people sign in with a browser, at a gateway whose address is known before it starts. `environment` takes the place
    * of what the services would be given.
    */
-  static async start({ signIn = false, environment = {} }: MeshOptions = {}): Promise<Mesh> {
+  static async start({ signIn = false, environment = {}, beforeStart }: MeshOptions = {}): Promise<Mesh> {
     const mesh = new Mesh();
     try {
       await mesh.prepare();
       if (signIn) await mesh.prepareSignIn();
       Object.assign(mesh.environment, environment);
+      await beforeStart?.(mesh, mesh.environment);
       for (const service of ['country-risk', 'reintegration-partner', 'notification', 'intake'] as const) await mesh.startService(service);
       await mesh.startService('gateway');
     } catch (error) {
@@ -150,6 +155,7 @@ export class Mesh {
     const signIn = { id: 'demonstration', label: 'Demonstration', clientId: 'safeguard-gateway' };
     this.environment['GATEWAY_PUBLIC_URL'] = address;
     this.environment['ISSUER_API_URL'] = issuer.address;
+    this.environment['ISSUER_KEY_FILE'] = join(issuer.folder, 'issuer.key');
     this.environment['OIDC_ISSUERS'] = JSON.stringify([...this.issuer.issuers, { issuer: issuer.address, audience: 'safeguard', signIn }]);
   }
 
@@ -188,10 +194,7 @@ export class Mesh {
   async startService(service: Service): Promise<void> {
     const env = { ...this.environment };
     env['DATABASE_URL'] = this.database(service).url(DATABASE_ROLES[service][1]);
-    const overrides: Override[] = [
-      [Clock, this.clock],
-      [ConsoleFiles, new ConsoleFiles(resolve('dist/console'))],
-    ];
+    const overrides: Override[] = [[Clock, this.clock], [ConsoleFiles, new ConsoleFiles(resolve('dist/console'))], ...this.overrides];
     const app = await createService(this.optionsOf(service, env), overrides);
     this.apps.set(service, app);
     await app.startAllMicroservices();

@@ -1,0 +1,106 @@
+import type { DatabaseService } from '@safeguard/testing';
+import { parseVerifierKey } from '../../libs/audit/src/note/verifier-key.js';
+import { readSigned } from '../../libs/audit/src/verify/check-checkpoint.js';
+import { DatabaseSource } from '../../libs/audit/src/verify/database-source.js';
+import { verifyLog } from '../../libs/audit/src/verify/verify-log.js';
+import { baselineCase, caseOf, inState, registered } from '../e2e/cases.js';
+import type { Mesh } from '../e2e/mesh.js';
+import { StoredInstallation } from './stored-installation.js';
+
+// The tests share one installation and run in order: those that read come before those that change it.
+describe('data stored by release b92099ab', () => {
+  const installation = new StoredInstallation(new URL('format-1/installation.zip', import.meta.url));
+  const { cases, file, alerts, logs } = installation.expected;
+  const names = Object.keys(cases);
+  let mesh: Mesh;
+  beforeAll(async () => {
+    await installation.start();
+    mesh = installation.mesh;
+  });
+  afterAll(() => installation.stop());
+
+  const act = ({ caseRef, view }: { caseRef: string; view: { revision: number } }, action: string, body = {}) =>
+    mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/${action}`, body, view.revision);
+
+  async function expectReviewsToReplay() {
+    const reviews = names.filter((name) => name !== 'erased').flatMap((name) => cases[name].reviews);
+    expect(reviews).toHaveLength(16);
+    for (const { reviewId, outcomeDigest } of reviews) {
+      const { body } = await mesh.send('mona.monitor', 'post', `/api/risk-reviews/${reviewId}/replay`, {});
+      expect(body).toMatchObject({ reviewId, identical: true, replayed: { outcomeDigest } });
+    }
+  }
+
+  test.each(names)('case "%s" keeps its state, facts, evidence and links', async (name) => {
+    const view = structuredClone(cases[name].view);
+    // After a departure these causes are derived from the clock and decide nothing.
+    if (view.approval?.clearedReviewId) delete view.approval.suspendedBecause;
+    expect((await caseOf(mesh, cases[name].caseRef)).body).toMatchObject(view);
+  });
+
+  test('identities decrypt, except the erased one', async () => {
+    for (const name of names) {
+      const { status, body } = await mesh.get('olga.officer', `/api/returns/${cases[name].caseRef}/identity?purpose=safeguard-review`);
+      expect({ name, status, body }).toMatchObject({ name, ...cases[name].identity });
+    }
+  });
+
+  test('the evidence file opens', async () => {
+    const { body } = await mesh.get('olga.officer', `/api/returns/${cases.blocked.caseRef}/files/${file.fileId}?purpose=safeguard-review`);
+    expect(body.toString()).toBe(file.content);
+  });
+
+  test('reviews replay', expectReviewsToReplay);
+
+  test('alerts are still listed', async () => {
+    const { body } = await mesh.get('mona.monitor', '/api/alerts?limit=100&state=open,acknowledged,closed');
+    expect(body.items).toEqual(expect.arrayContaining(alerts.map((alert: object) => expect.objectContaining(alert))));
+  });
+
+  test('the invited lawyer keeps the account', async () => {
+    expect(await installation.fromIssuer('/api/accounts')).toMatchObject({ items: [{ name: 'Lea Lawyer', endedAt: null }] });
+  });
+
+  test('a family departs on its stored approvals', async () => {
+    for (const member of [cases.mother, cases.child]) expect((await act(member, 'departure')).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('a case is approved on its stored review and support confirmation', async () => {
+    const { body } = await act(cases.ready, 'decision', { outcome: 'approve', reasons: 'Every safeguard is satisfied.' });
+    expect(body).toMatchObject({ state: 'approved' });
+  });
+
+  test('a new case is linked to the stored cases of the same person', async () => {
+    const [{ identity }] = cases.refused.identity.body.persons;
+    const caseRef = await registered(mesh, { ...baselineCase(mesh), persons: [{ role: 'principal', ageBand: '21-29', identity }] });
+    const { relatedFiles } = await inState(mesh, caseRef, 'blocked');
+    expect(relatedFiles.map((each: { caseRef: string }) => each.caseRef).sort()).toEqual(
+      [cases.refused.caseRef, cases.linkedToRefused.caseRef].sort(),
+    );
+  });
+
+  test('the other approval is still valid after the background work has run', async () => {
+    expect((await caseOf(mesh, cases.approved.caseRef)).body).toMatchObject(cases.approved.view);
+  });
+
+  test('reviews replay after the shipped rulebook and country data take effect', async () => {
+    mesh.overrides = [];
+    await mesh.restartService('country-risk');
+    await mesh.restartService('gateway');
+    await expectReviewsToReplay();
+  });
+
+  test.each(Object.keys(logs) as DatabaseService[])('the audit log of %s verifies and extends its stored checkpoint', async (service) => {
+    const keys = [parseVerifierKey(logs[service].key)];
+    const stored = readSigned(logs[service].checkpoint, keys)!;
+    const findings: object[] = [];
+    const source = await DatabaseSource.open(installation.database(service).superUrl);
+    try {
+      const { size } = await verifyLog(source, { log: keys, witnesses: [] }, [stored], (finding) => findings.push(finding));
+      expect(findings).toEqual([]);
+      expect(size).toBeGreaterThanOrEqual(stored.size);
+    } finally {
+      await source.close();
+    }
+  });
+});

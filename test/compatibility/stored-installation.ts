@@ -1,0 +1,126 @@
+import { migrate } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { DATABASE_ROLES, testDatabase, testIssuer, testSignInIssuer } from '@safeguard/testing';
+import type { DatabaseService, TestDatabase } from '@safeguard/testing';
+import { unzipSync } from 'fflate';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import pg from 'pg';
+import { SCHEMA as COUNTRY_RISK } from '../../apps/country-risk/src/database/index.js';
+import { SCHEMA as GATEWAY } from '../../apps/gateway/src/database/index.js';
+import { SCHEMA as INTAKE_KEYS } from '../../apps/intake/src/database/keys/index.js';
+import { SCHEMA as INTAKE } from '../../apps/intake/src/database/index.js';
+import { SCHEMA as ISSUER } from '../../apps/issuer/src/database/index.js';
+import { SCHEMA as NOTIFICATION } from '../../apps/notification/src/database/index.js';
+import { SCHEMA as PARTNER } from '../../apps/reintegration-partner/src/database/index.js';
+import { Mesh } from '../e2e/mesh.js';
+import { fixedCountryData } from './fixed-country-data.js';
+
+const SCHEMAS = {
+  intake: INTAKE,
+  'intake-keys': INTAKE_KEYS,
+  'country-risk': COUNTRY_RISK,
+  'reintegration-partner': PARTNER,
+  notification: NOTIFICATION,
+  gateway: GATEWAY,
+  issuer: ISSUER,
+};
+
+async function execute(url: string, ...statements: string[]): Promise<void> {
+  const client = new pg.Client(url);
+  await client.connect();
+  try {
+    for (const statement of statements) await client.query(statement);
+  } finally {
+    await client.end();
+  }
+}
+
+/** Today's services, running on the databases, keys and files that an earlier release stored. */
+export class StoredInstallation {
+  /** What that release answered: see make-fixture.ts. */
+  readonly expected: ReturnType<typeof JSON.parse>;
+  mesh!: Mesh;
+  private readonly entries: Record<string, Uint8Array>;
+  private readonly closers: (() => unknown)[] = [];
+  private folder = '';
+  private issuerDatabase!: TestDatabase;
+
+  constructor(archive: URL) {
+    this.entries = unzipSync(readFileSync(archive));
+    this.expected = JSON.parse(this.text('expected.json'));
+  }
+
+  async start(): Promise<void> {
+    this.unpack();
+    this.mesh = await Mesh.start({
+      environment: {
+        COUNTRY_RISK_DEMONSTRATION: 'false',
+        REINTEGRATION_PARTNER_DEMONSTRATION: 'false',
+        INTAKE_FILES_FOLDER: join(this.folder, 'files'),
+        INTAKE_PERSON_KEY_FILE: join(this.folder, 'keys/person.key'),
+        GATEWAY_SESSION_KEY_FILE: join(this.folder, 'keys/session.key'),
+        AUDIT_KEY_FILE: join(this.folder, 'keys/audit.key'),
+        NOTIFICATION_KEYS: this.text('keys/notification.key'),
+      },
+      beforeStart: (mesh) => this.restore(mesh),
+    });
+    this.closers.push(() => this.mesh.stop());
+  }
+
+  /** Starts the issuer on its stored database, and reads from it as an officer. */
+  async fromIssuer(path: string): Promise<unknown> {
+    const trusted = await testIssuer();
+    this.closers.push(() => trusted.close());
+    const settings = {
+      DATABASE_URL: this.issuerDatabase.url('issuer_app'),
+      ISSUER_KEY_FILE: join(this.folder, 'keys/issuer.key'),
+      AUDIT_KEY_FILE: join(this.folder, 'keys/audit.key'),
+    };
+    const issuer = await testSignInIssuer(settings, [[Clock, this.mesh.clock]], trusted.issuers);
+    this.closers.push(() => issuer.close());
+    const response = await fetch(issuer.address + path, { headers: { authorization: `Bearer ${await trusted.token('olga.officer')}` } });
+    return response.json();
+  }
+
+  database(service: DatabaseService, mesh = this.mesh): TestDatabase {
+    return service === 'issuer' ? this.issuerDatabase : mesh.database(service);
+  }
+
+  async stop(): Promise<void> {
+    for (const close of this.closers.reverse()) await close();
+  }
+
+  private text(name: string): string {
+    return Buffer.from(this.entries[name]!).toString();
+  }
+
+  private unpack(): void {
+    this.folder = mkdtempSync(join(tmpdir(), 'safeguard-stored-'));
+    this.closers.push(() => rmSync(this.folder, { recursive: true }));
+    for (const [name, content] of Object.entries(this.entries)) {
+      mkdirSync(dirname(join(this.folder, name)), { recursive: true });
+      writeFileSync(join(this.folder, name), content, { mode: 0o600 });
+    }
+  }
+
+  private async restore(mesh: Mesh): Promise<void> {
+    this.issuerDatabase = await testDatabase('issuer', ISSUER);
+    this.closers.push(() => this.issuerDatabase.drop());
+    for (const service of Object.keys(SCHEMAS) as DatabaseService[]) {
+      const database = this.database(service, mesh);
+      const name = new URL(database.superUrl).pathname.slice(1);
+      await database.drop();
+      await execute(process.env['TEST_DATABASE_URL']!, `CREATE DATABASE ${name} TEMPLATE template0 OWNER ${DATABASE_ROLES[service][0]}`);
+      await execute(database.superUrl, this.text(`databases/${service}.sql`));
+      await migrate(database.ownerUrl, SCHEMAS[service]);
+    }
+    // A restored dump suspends every approval unless the operator states that nothing was lost.
+    await execute(mesh.database('intake').ownerUrl, 'SELECT note_restore()');
+    // The services and the database's guards continue from the time of the dump. Retention alone goes by the host's clock.
+    await mesh.advance({ minutes: Math.ceil((Date.parse(this.expected.storedAt) - Date.now()) / 60_000) });
+    await mesh.rows('intake', 'UPDATE retention_clock SET reached = now()');
+    mesh.overrides = await fixedCountryData(mesh);
+  }
+}
