@@ -11,9 +11,17 @@ afterAll(() => database.drop());
 
 /** Run now and then, over very few or very many rows: there a plan for the values at hand pays. */
 const PLANNED_EACH_TIME = [
-  ...['accesses_to_cases', 'accesses_to_person', 'end_audit_entries', 'end_records', 'end_salt', 'erase_contents', 'find_by_tokens'],
-  ...['hold_for_partners_papers', 'plan_disclosure_erasures', 'plan_erasures', 'plan_person_erasures', 'refuse_early_end'],
-  ...['refuse_end_before_entry', 'set_papers_aside', 'unlink_case'],
+  ...[
+    'accesses_to_cases',
+    'accesses_to_person',
+    'end_audit_entries',
+    'delete_expired_cases',
+    'erase_revision_salt',
+    'erase_contents',
+    'find_by_tokens',
+  ],
+  ...['hold_for_partner_evidence', 'plan_disclosure_erasures', 'plan_erasures', 'plan_person_erasures', 'refuse_early_end'],
+  ...['refuse_end_before_entry', 'retract_replaced_principal_evidence', 'unlink_case'],
 ];
 
 test('functions on the request path keep their query plans', async () => {

@@ -152,7 +152,7 @@ test('a record cannot be deleted before its retention period ends', async () => 
     ...[returnId, closedAt],
   );
   const due = addMonths(closedAt, PROCESS_RULES.retention.record.months);
-  const deleted = (): Promise<number> => valueOf(`SELECT count(*)::int FROM end_records('infinity', 10)`);
+  const deleted = (): Promise<number> => valueOf(`SELECT count(*)::int FROM delete_expired_cases('infinity', 10)`);
   await boarding(minuteBefore(due));
   expect(await deleted()).toBe(0);
   await boarding(minuteAfter(due));

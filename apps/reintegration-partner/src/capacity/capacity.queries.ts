@@ -82,7 +82,7 @@ export async function shiftFree(tx: Tx, { serviceId, places }: CountedService, f
 /** So many are free on some days. */
 export async function setFreeDays(tx: Tx, serviceId: string, free: number, days: readonly MonthPart[], at: Date): Promise<void> {
   for (const { month, first, last } of days) {
-    await tx.query('SELECT begin_months($1, $2, $2)', [serviceId, month]);
+    await tx.query('SELECT create_capacity_months($1, $2, $2)', [serviceId, month]);
     await tx.query(
       `UPDATE capacity_month SET changed_in = pg_current_xact_id(), free[$3:$4] = array_fill($5::integer, ARRAY[$4::integer - $3::integer + 1]),
          told[$3:$4] = array_fill(true, ARRAY[$4::integer - $3::integer + 1]) WHERE partner_service_id = $1 AND month = $2`,

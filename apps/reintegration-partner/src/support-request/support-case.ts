@@ -80,7 +80,7 @@ export interface ConfirmationRow extends LiveConfirmation {
 /** Whoever meets and visits the person: a promise that does not count yet is none. */
 export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
 
-/** In SQL, of `r."partnerId"`. Under a lock: a change of its account finds no row that is still being written (`follow_partner`). */
+/** In SQL, of `r."partnerId"`. Under a lock: a change of its account finds no row that is still being written (`apply_partner_change`). */
 export const BY_LIAISON = `(SELECT p.has_account FROM partner p WHERE p.partner_id = r."partnerId" FOR SHARE) IS FALSE`;
 
 /** A liaison speaks for the partner in this case: one of its offers went that way. */

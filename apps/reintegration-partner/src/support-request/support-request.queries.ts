@@ -30,7 +30,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
     ARRAY(SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}) AS promised,
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
-    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_left(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
+    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_departed(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
     EXISTS (SELECT FROM arrival c WHERE c.case_ref = o.case_ref AND c.partner_id = o.partner_id AND c.state = 'called-off') AS "arrivalCalledOff",
     o.funding, (SELECT coalesce(jsonb_agg(jsonb_build_object('noteId', n.offer_note_id, 'kind', n.kind, 'question', n.question,
         'coversFrom', n.covers_from, 'coversTo', n.covers_to, 'persons', n.persons, 'askedAt', n.asked_at, 'answer', n.answer)
@@ -43,7 +43,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
         'state', ${HOUR_STATE}, 'refusalId', CASE WHEN h.refused AND h.confirmation_id = k.confirmation_id THEN h.answer_id END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
-        AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_left(o.case_ref))) AS "arrivalHour"
+        AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_departed(o.case_ref))) AS "arrivalHour"
   FROM offer o JOIN support_request r USING (support_request_id) 
   LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.partner_id = o.partner_id AND a.${IS_AWAITED}`;
 
@@ -68,7 +68,7 @@ const AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k
 const HOUR_AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing' AND h.arrives_at IS NOT NULL
     AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back')
-    AND (NOT has_left(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
+    AND (NOT has_departed(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
 
 /** Where the next page may lie: each part has an index in the order of the list, or is as small as what is under way. */
 function partsOf({ organisation, open, arriving }: Which): string[] {

@@ -336,7 +336,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   const found = async (): Promise<string[]> => (await findings()).filter((finding) => !before.has(finding));
   const said: Record<string, Response['body']> = {};
   for (const { does, send } of lines) said[does] = (await send(said)).body;
-  await intake.outside.query(`SELECT hold_for_partners_papers(ARRAY[$1::uuid])`, [said['revise'].caseRef]);
+  await intake.outside.query(`SELECT hold_for_partner_evidence(ARRAY[$1::uuid])`, [said['revise'].caseRef]);
   await intake.outside.query(`SELECT hold_for_danger(return_id, 1) FROM planned_return WHERE case_ref = $1`, [said['revise'].caseRef]);
   expect(await found()).toEqual([]);
 

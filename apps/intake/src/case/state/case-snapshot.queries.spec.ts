@@ -35,7 +35,7 @@ test('the standing of a case costs the same when thousands of others were stoppe
     `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (${ID}, $1, 'm', 'monitor', now(), $2)`,
     [file.returnId, await act(acts, file.returnId, 'stop')],
   );
-  const pages = () => pagesOf('intake_projections', 'SELECT FROM case_standing($1)', file.returnId);
+  const pages = () => pagesOf('intake_projections', 'SELECT FROM case_snapshots($1)', file.returnId);
   const alone = await pages();
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
@@ -47,7 +47,7 @@ test('the standing of a case costs the same when thousands of others were stoppe
 
 test('so does the question who may not sign, among the acts of a small authority', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
-  const pages = () => pagesOf('owner', 'SELECT freers_elsewhere(id) FROM unnest($1::uuid[]) id', file.returnId);
+  const pages = () => pagesOf('owner', 'SELECT linked_case_unblockers(id) FROM unnest($1::uuid[]) id', file.returnId);
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
@@ -58,7 +58,7 @@ test('so does the question who may not sign, among the acts of a small authority
 
 test('so does the search for her other files, when thousands of others are linked', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
-  const pages = () => pagesOf('owner', 'SELECT hold_for_earlier_files($1)', file.returnId);
+  const pages = () => pagesOf('owner', 'SELECT link_and_hold_cases($1)', file.returnId);
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
@@ -79,9 +79,9 @@ test('what one file has left out of another is asked once for each pair of a bat
     ids.slice(3),
     ids.slice(0, 3),
   ]);
-  await outside.query('SELECT FROM unnamed_files($1, $1)', [ids]);
+  await outside.query('SELECT FROM unreviewed_links($1, $1)', [ids]);
   await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
-  const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('left_for'::regproc)::int AS calls`);
+  const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('questions_for_linked_case'::regproc)::int AS calls`);
   await outside.query('ROLLBACK');
   expect(rows).toEqual([{ calls: ids.length }]);
 });
@@ -109,7 +109,7 @@ test('a general stop suspends hundreds of approvals, each on record, and judges 
 
 test('a child’s parent is not looked for among all returns', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
-  const pages = () => pagesOf('owner', 'SELECT FROM partings_of($1)', file.returnId);
+  const pages = () => pagesOf('owner', 'SELECT FROM family_separations_in_transit($1)', file.returnId);
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
@@ -121,7 +121,7 @@ describe('who learns how a case stands', () => {
   const LINK = '7d0c7d2e-5c0a-4d55-9d0e-3f6f1f0c2a11';
   const AS_CALLER = `SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`;
   const SHOWN_AND_TOLD = `SELECT ARRAY(SELECT return_id FROM planned_return WHERE return_id = ANY ($1) ORDER BY 1 FOR UPDATE) AS shown,
-                                 ARRAY(SELECT return_id FROM case_standing($1)) AS told`;
+                                 ARRAY(SELECT return_id FROM case_snapshots($1)) AS told`;
   const ids: string[] = [];
   let partner: string;
   beforeAll(async () => {

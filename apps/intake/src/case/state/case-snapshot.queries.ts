@@ -278,6 +278,6 @@ function standingOf(row: Row): CaseSnapshot {
  */
 export async function loadCaseSnapshots(tx: Tx, returnIds: readonly string[]): Promise<CaseSnapshot[]> {
   if (returnIds.length === 0) return [];
-  const rows: unknown = await tx.query('SELECT * FROM case_standing($1::uuid[])', [[...new Set(returnIds)]]);
+  const rows: unknown = await tx.query('SELECT * FROM case_snapshots($1::uuid[])', [[...new Set(returnIds)]]);
   return (rows as Row[]).map(standingOf);
 }

@@ -64,10 +64,13 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
 
 export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<Parting[]> {
   if (returnIds.length === 0) return [];
-  return tx.query('SELECT return_id AS "returnId", reason, child, unrecorded_since AS "unrecordedSince" FROM partings_of($1)', [returnIds]);
+  return tx.query(
+    'SELECT return_id AS "returnId", reason, child, unrecorded_since AS "unrecordedSince" FROM family_separations_in_transit($1)',
+    [returnIds],
+  );
 }
 
 /** Parents and children of these who have left become due: whoever acts here may not see their cases. */
 export async function wakeGoneAhead(tx: Tx, returnIds: readonly string[]): Promise<void> {
-  if (returnIds.length > 0) await tx.query('SELECT wake_gone_ahead($1)', [returnIds]);
+  if (returnIds.length > 0) await tx.query('SELECT refresh_departed_relatives($1)', [returnIds]);
 }

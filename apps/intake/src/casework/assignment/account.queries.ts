@@ -30,7 +30,7 @@ export async function isSamePerson(tx: Tx, one: string, other: string): Promise<
 }
 
 export async function neverSeenOf(tx: Tx, link: string): Promise<readonly string[]> {
-  const rows = await tx.query<{ account: string }[]>('SELECT unnest(never_seen_of_link($1)) AS account', [link]);
+  const rows = await tx.query<{ account: string }[]>('SELECT unnest(unseen_linked_accounts($1)) AS account', [link]);
   return rows.map(({ account }) => account);
 }
 
@@ -48,7 +48,7 @@ export interface AccountLink extends Linked {
 export function linksOf(tx: Tx, limit: number): Promise<AccountLink[]> {
   return tx.query<AccountLink[]>(
     `SELECT substr(person, 6) AS "linkId", array_agg(user_id ORDER BY user_id) AS accounts, min(recorded_at) AS "linkedAt",
-            never_seen_of_link(person) AS "neverSeen"
+            unseen_linked_accounts(person) AS "neverSeen"
        FROM account_person WHERE person LIKE 'link:%' GROUP BY person ORDER BY min(recorded_at) DESC, person LIMIT $1`,
     [limit],
   );

@@ -40,5 +40,5 @@ export async function attentionOf(tx: Tx, returnId: string): Promise<readonly st
 
 /** Last statement of its transaction: afterwards the case is out of the caller's sight. The act on record says to whom. */
 export async function moveToAuthority(tx: Tx, returnId: string, actId: string): Promise<void> {
-  await tx.query('SELECT hand_over_case($1, $2)', [returnId, actId]);
+  await tx.query('SELECT transfer_case($1, $2)', [returnId, actId]);
 }

@@ -177,7 +177,7 @@ describe('one pair of eyes', () => {
       await intake.act('sara.senior', file, 'second-approval', SECOND);
       await linker.query(`BEGIN; SET LOCAL track_functions = 'pl'`);
       await linker.query(LINK, [[selim, 'https://accounts.example|selim']]);
-      const { rows } = await linker.query(`SELECT pg_stat_get_xact_function_calls('other_sides'::regproc) AS calls`);
+      const { rows } = await linker.query(`SELECT pg_stat_get_xact_function_calls('conflicting_accounts'::regproc) AS calls`);
       const free = await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE SKIP LOCKED', [file.returnId]);
       await linker.query('ROLLBACK');
       expect([rows, free.rowCount]).toEqual([[{ calls: null }], 1]);

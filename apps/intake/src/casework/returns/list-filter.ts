@@ -47,7 +47,7 @@ export const ACTS_IN_PERSON = `(SELECT o.user_id FROM account o WHERE o.user_id 
 
 /** The return `p` waits for a second signature that the reader may give. Begins as its index does: few of many wait. */
 export const awaitsSecondOfOthers = (reader: string): string =>
-  `'T-06' = ANY (p.state_reasons) AND barred_from('second-signature', p.return_id, ARRAY[${reader}::text]) = '{}'`;
+  `'T-06' = ANY (p.state_reasons) AND accounts_barred_from_step('second-signature', p.return_id, ARRAY[${reader}::text]) = '{}'`;
 
 /** Conditions on the row `p` of a return. */
 export function narrowedTo(narrowing: Narrowing, place: Place): readonly string[] {

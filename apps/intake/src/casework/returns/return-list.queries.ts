@@ -202,7 +202,8 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
   const roles = filter.order === 'due' ? place(filter.reader.roles) : '';
   const rank = `(CASE WHEN ${isOwnTurn(reader)} THEN 0 ELSE ${rankOf('p.turn_of', roles)} END)`;
   // Of other authorities' cases nobody has to do what officers do.
-  const barred = 'organisation' in filter.of ? `barred_from(p.turn_about, p.return_id, ARRAY[${ACTS_TODAY}, ${reader}])` : `'{}'::text[]`;
+  const barred =
+    'organisation' in filter.of ? `accounts_barred_from_step(p.turn_about, p.return_id, ARRAY[${ACTS_TODAY}, ${reader}])` : `'{}'::text[]`;
   return tx.query<ListRow[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation AS authority, p.revision, p.state,
             p.state_reasons AS reasons, p.state_since AS since, p.due_at AS "dueAt", p.turn_of AS "turnOf", p.registered_at AS "registeredAt",

@@ -27,7 +27,7 @@ export async function keepLook(tx: Tx, returnId: string, userId: string, at: Dat
 /** Who answers for a case today, and who of them and the reader may not take its next step. */
 export async function whoMay(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
   const rows = await tx.query<Omit<NextStep, 'turnOf'>[]>(
-    `SELECT ${ACTS_IN_PERSON} AS "actsInPerson", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
+    `SELECT ${ACTS_IN_PERSON} AS "actsInPerson", accounts_barred_from_step($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
     [returnId, about, userId],
   );
   return rows[0] ?? { actsInPerson: null, barred: [] };
@@ -170,12 +170,12 @@ const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
                 WHEN k.given AND awaits_guardian(k.person_ref, k.code) THEN 'needs-guardian' END AS note
       FROM consent k WHERE k.return_id = $1
     UNION ALL
-    SELECT n.person_ref, code, false, at, CASE WHEN former_no_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
-      FROM person n, unnest('{CN-02,CN-03}'::text[]) code, no_since_yes_at(n.person_ref, code) at
+    SELECT n.person_ref, code, false, at, CASE WHEN former_refusal_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
+      FROM person n, unnest('{CN-02,CN-03}'::text[]) code, sharing_withdrawn_by_fact_at(n.person_ref, code) at
      WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
     UNION ALL
     SELECT n.person_ref, code, false, at, 'of-former-entry'
-      FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_no_at(n.person_ref, code) at
+      FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_refusal_at(n.person_ref, code) at
      WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
        AND EXISTS (SELECT FROM person gone WHERE gone.return_id = $1 AND gone.left_at IS NOT NULL)) word
    ORDER BY person_ref, code, at DESC, given, note NULLS FIRST) c)`;
@@ -203,10 +203,10 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
                          FROM planned_return m WHERE m.party_id = f.party_id))
                FROM party f WHERE f.party_id = p.party_id) AS party,
             (SELECT json_agg(json_build_object('fileRef', f.file_ref, 'relation', f.relation, 'authority', f.authority, 'caseRef', f.case_ref,
-                      'outcome', f.outcome, 'questions', f.questions, 'named', f.named)) FROM related_files(p.return_id) f) AS "relatedFiles",
+                      'outcome', f.outcome, 'questions', f.questions, 'named', f.named)) FROM linked_case_summaries(p.return_id) f) AS "relatedFiles",
             (SELECT json_agg(json_build_object('objectionId', o.objection_id, 'lodgedBy', o.lodged_role, 'lodgedAt', o.lodged_at, 'actId', o.act_id,
                       'sealed', (SELECT encode(w.sealed, 'base64') FROM act w WHERE w.act_id = o.act_id), 'outcome', CASE WHEN EXISTS (SELECT FROM act t WHERE t.retracts = o.act_id) THEN 'taken-back' ELSE
-                        outcome_of(o.objection_id) END) ORDER BY o.lodged_at)
+                        objection_outcome(o.objection_id) END) ORDER BY o.lodged_at)
                FROM objection o WHERE o.return_id = p.return_id) AS objections,
             (SELECT json_agg(json_build_object('fact', q.fact, 'at', q.happened_at, 'whose', q.whose,
                       'by', CASE q.organisation WHEN current_setting('app.organisation', true) THEN q.recorded_by END) ORDER BY q.fact)

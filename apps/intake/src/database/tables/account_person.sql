@@ -1,5 +1,5 @@
 CREATE TRIGGER account_person_settles AFTER INSERT ON account_person REFERENCING NEW TABLE AS linked FOR EACH STATEMENT
-  EXECUTE FUNCTION settle_linked_accounts();
+  EXECUTE FUNCTION reevaluate_after_account_link();
 
 ALTER TABLE account_person ENABLE ROW LEVEL SECURITY;
 CREATE POLICY account_person_claim ON account_person FOR INSERT TO intake_acts

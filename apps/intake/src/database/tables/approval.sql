@@ -4,7 +4,7 @@ CREATE TRIGGER approval_a_holds BEFORE INSERT ON approval FOR EACH ROW EXECUTE F
 CREATE TRIGGER approval_a_holds_with_family BEFORE INSERT ON approval FOR EACH ROW WHEN (new.kind <> 'carried')
   EXECUTE FUNCTION hold_with_family();
 CREATE TRIGGER approval_by_another AFTER INSERT ON approval FOR EACH ROW WHEN (new.kind = 'reconfirmed')
-  EXECUTE FUNCTION refuse_both_sides();
+  EXECUTE FUNCTION refuse_conflicting_roles();
 CREATE TRIGGER approval_cleared BEFORE INSERT ON approval FOR EACH ROW EXECUTE FUNCTION refuse_uncleared_approval();
 CREATE TRIGGER approval_has_consent BEFORE INSERT ON approval FOR EACH ROW WHEN (new.kind <> 'carried')
   EXECUTE FUNCTION refuse_without_consent();

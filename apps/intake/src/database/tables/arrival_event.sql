@@ -1,9 +1,9 @@
-CREATE TRIGGER arrival_event_halts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (tells_of_danger(new.kind, new.detail))
+CREATE TRIGGER arrival_event_halts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (reports_danger(new.kind, new.detail))
   EXECUTE FUNCTION hold_after_report();
 CREATE TRIGGER arrival_event_holds_namesakes AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind <> 'follow-up-overdue')
-  EXECUTE FUNCTION hold_namesakes();
+  EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER arrival_event_whereabouts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'missed')
-  OR new.detail @> '{"secondInARow": true}'::jsonb) EXECUTE FUNCTION hold_after_news();
+  OR new.detail @> '{"secondInARow": true}'::jsonb) EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE arrival_event ENABLE ROW LEVEL SECURITY;
 CREATE POLICY arrival_event_read ON arrival_event FOR SELECT TO intake_acts

@@ -1,8 +1,8 @@
 CREATE TRIGGER case_access_by_another AFTER INSERT OR UPDATE OF ended_at ON case_access FOR EACH ROW WHEN (new.role <> 'identifier'
-  AND new.ended_at IS NULL) EXECUTE FUNCTION refuse_own_side();
+  AND new.ended_at IS NULL) EXECUTE FUNCTION refuse_conflicting_access();
 CREATE TRIGGER case_access_end_remembered BEFORE UPDATE ON case_access FOR EACH ROW EXECUTE FUNCTION remember_end_of_access();
 CREATE TRIGGER case_access_ended_by_senior BEFORE UPDATE OF ended_at ON case_access FOR EACH ROW
-  WHEN (old.role IN ('representative', 'guardian') AND new.ended_at IS NOT NULL) EXECUTE FUNCTION refuse_showing_out();
+  WHEN (old.role IN ('representative', 'guardian') AND new.ended_at IS NOT NULL) EXECUTE FUNCTION refuse_access_revocation();
 
 ALTER TABLE case_access ENABLE ROW LEVEL SECURITY;
 CREATE POLICY case_access_end ON case_access FOR UPDATE TO intake_acts

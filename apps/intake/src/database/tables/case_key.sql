@@ -13,7 +13,7 @@ CREATE POLICY case_key_client ON case_key FOR SELECT TO intake_acts
   );
 CREATE POLICY case_key_erase ON case_key TO intake_worker USING (true);
 CREATE POLICY case_key_linked ON case_key FOR SELECT TO intake_acts
-  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_linked(return_id));
+  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_open_to_link(return_id));
 CREATE POLICY case_key_of_file ON case_key FOR INSERT TO intake_acts
   WITH CHECK (
     NOT (SELECT app_has_role('monitor'))

@@ -1,6 +1,6 @@
 CREATE TRIGGER closing_suspends AFTER INSERT ON closing FOR EACH ROW EXECUTE FUNCTION suspend_ended_case('closed');
 CREATE TRIGGER closing_whereabouts AFTER INSERT ON closing FOR EACH ROW WHEN (new.reason IN ('death', 'untraceable'))
-  EXECUTE FUNCTION hold_after_news();
+  EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE closing ENABLE ROW LEVEL SECURITY;
 CREATE POLICY closing_read ON closing FOR SELECT TO intake_acts

@@ -1,4 +1,5 @@
-CREATE TRIGGER consent_word_of_the_person BEFORE INSERT ON consent FOR EACH ROW WHEN (new.given) EXECUTE FUNCTION refuse_yes_after_no();
+CREATE TRIGGER consent_word_of_the_person BEFORE INSERT ON consent FOR EACH ROW WHEN (new.given)
+  EXECUTE FUNCTION refuse_consent_after_refusal();
 
 ALTER TABLE consent ENABLE ROW LEVEL SECURITY;
 CREATE POLICY consent_read ON consent FOR SELECT TO intake_acts

@@ -4,12 +4,12 @@ CREATE TRIGGER decision_a_holds BEFORE INSERT ON decision FOR EACH ROW WHEN (new
 CREATE TRIGGER decision_a_holds_with_family BEFORE INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'approve')
   EXECUTE FUNCTION hold_with_family();
 CREATE TRIGGER decision_by_another AFTER INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'approve')
-  EXECUTE FUNCTION refuse_both_sides();
+  EXECUTE FUNCTION refuse_conflicting_roles();
 CREATE TRIGGER decision_cleared BEFORE INSERT ON decision FOR EACH ROW EXECUTE FUNCTION refuse_uncleared_decision();
 CREATE TRIGGER decision_has_consent BEFORE INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'approve')
   EXECUTE FUNCTION refuse_without_consent();
 CREATE TRIGGER decision_holds_namesakes AFTER INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'refuse')
-  EXECUTE FUNCTION hold_namesakes();
+  EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER decision_reasons BEFORE INSERT ON decision FOR EACH ROW EXECUTE FUNCTION refuse_unreasoned_decision();
 CREATE TRIGGER decision_refusal_suspends AFTER INSERT ON decision FOR EACH ROW WHEN (new.outcome = 'refuse')
   EXECUTE FUNCTION suspend_ended_case('refused');

@@ -12,8 +12,10 @@ CREATE TRIGGER departure_names_everybody BEFORE INSERT ON departure FOR EACH ROW
   EXECUTE FUNCTION refuse_nameless_departure();
 CREATE TRIGGER departure_of_reviewed_persons BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
   EXECUTE FUNCTION refuse_unreviewed_persons();
-CREATE TRIGGER departure_on_journey BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside) EXECUTE FUNCTION refuse_other_journey();
-CREATE TRIGGER departure_whereabouts AFTER INSERT ON departure FOR EACH ROW WHEN (new.outside) EXECUTE FUNCTION hold_after_news();
+CREATE TRIGGER departure_on_journey BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
+  EXECUTE FUNCTION refuse_uncleared_journey();
+CREATE TRIGGER departure_whereabouts AFTER INSERT ON departure FOR EACH ROW WHEN (new.outside)
+  EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE departure ENABLE ROW LEVEL SECURITY;
 CREATE POLICY departure_read ON departure FOR SELECT TO intake_acts

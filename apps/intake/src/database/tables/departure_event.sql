@@ -1,9 +1,9 @@
 CREATE TRIGGER departure_event_holds_namesakes AFTER INSERT ON departure_event FOR EACH ROW WHEN (new.kind = 'entry-refused')
-  EXECUTE FUNCTION hold_namesakes();
+  EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER departure_event_suspends AFTER INSERT ON departure_event FOR EACH ROW WHEN (new.kind <> 'diverted')
   EXECUTE FUNCTION suspend_after_departure_event();
 CREATE TRIGGER departure_event_whereabouts AFTER INSERT ON departure_event FOR EACH ROW WHEN (new.kind <> 'diverted')
-  EXECUTE FUNCTION hold_after_news();
+  EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE departure_event ENABLE ROW LEVEL SECURITY;
 CREATE POLICY departure_event_read ON departure_event FOR SELECT TO intake_acts

@@ -1,4 +1,4 @@
-CREATE TRIGGER earlier_file_review_questions BEFORE INSERT ON earlier_file_review FOR EACH ROW EXECUTE FUNCTION note_questions();
+CREATE TRIGGER earlier_file_review_questions BEFORE INSERT ON earlier_file_review FOR EACH ROW EXECUTE FUNCTION stamp_reviewed_questions();
 
 ALTER TABLE earlier_file_review ENABLE ROW LEVEL SECURITY;
 CREATE POLICY earlier_file_review_read ON earlier_file_review FOR SELECT TO intake_acts

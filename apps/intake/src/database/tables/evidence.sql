@@ -1,13 +1,13 @@
 CREATE TRIGGER evidence_holds_namesakes AFTER INSERT ON evidence FOR EACH ROW WHEN (new.outcome = 'adverse')
-  EXECUTE FUNCTION hold_namesakes();
+  EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER evidence_in_doubt AFTER INSERT ON evidence FOR EACH ROW WHEN (new.issuer_role = 'partner' AND new.outcome = 'favourable'
-  AND new.revision > 1) EXECUTE FUNCTION doubt_partners_paper();
+  AND new.revision > 1) EXECUTE FUNCTION hold_after_partner_evidence();
 CREATE CONSTRAINT TRIGGER evidence_not_ahead AFTER INSERT ON evidence DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revision > 1)
-  EXECUTE FUNCTION refuse_paper_ahead();
+  EXECUTE FUNCTION refuse_evidence_ahead();
 CREATE TRIGGER evidence_with_its_revision AFTER INSERT ON evidence REFERENCING NEW TABLE AS filed FOR EACH STATEMENT
-  EXECUTE FUNCTION refuse_late_papers();
+  EXECUTE FUNCTION refuse_late_evidence();
 CREATE TRIGGER no_suspends_own_files AFTER INSERT ON evidence FOR EACH ROW WHEN (new.kind = 'EV-12' AND new.outcome = 'adverse')
-  EXECUTE FUNCTION suspend_own_files();
+  EXECUTE FUNCTION suspend_after_linked_refusal();
 
 ALTER TABLE evidence ENABLE ROW LEVEL SECURITY;
 CREATE POLICY evidence_read ON evidence FOR SELECT TO intake_acts

@@ -1,11 +1,11 @@
 CREATE TRIGGER evidence_retraction_holds_namesakes AFTER INSERT ON evidence_retraction FOR EACH ROW WHEN (true)
-  EXECUTE FUNCTION hold_free_namesakes();
+  EXECUTE FUNCTION hold_unlocked_name_matches();
 CREATE CONSTRAINT TRIGGER evidence_retraction_not_ahead AFTER INSERT ON evidence_retraction DEFERRABLE INITIALLY DEFERRED FOR EACH ROW
-  WHEN (new.revision > 1) EXECUTE FUNCTION refuse_paper_ahead();
+  WHEN (new.revision > 1) EXECUTE FUNCTION refuse_evidence_ahead();
 CREATE TRIGGER evidence_retraction_touches_insert AFTER INSERT ON evidence_retraction REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 CREATE TRIGGER evidence_retraction_with_its_revision AFTER INSERT ON evidence_retraction REFERENCING NEW TABLE AS filed FOR EACH STATEMENT
-  EXECUTE FUNCTION refuse_late_papers();
+  EXECUTE FUNCTION refuse_late_evidence();
 
 ALTER TABLE evidence_retraction ENABLE ROW LEVEL SECURITY;
 CREATE POLICY evidence_retraction_of_link ON evidence_retraction FOR INSERT TO intake_acts

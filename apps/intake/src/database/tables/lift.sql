@@ -1,8 +1,8 @@
-CREATE TRIGGER lift_by_another AFTER INSERT ON lift FOR EACH ROW EXECUTE FUNCTION refuse_both_sides();
+CREATE TRIGGER lift_by_another AFTER INSERT ON lift FOR EACH ROW EXECUTE FUNCTION refuse_conflicting_roles();
 CREATE TRIGGER lift_not_ahead BEFORE INSERT ON lift FOR EACH ROW WHEN (new.signed_at > (guard_now() + '00:05:00'::interval))
   EXECUTE FUNCTION refuse_row('A lift is not dated in the future');
 CREATE TRIGGER lift_touches_insert AFTER INSERT ON lift REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE lift ENABLE ROW LEVEL SECURITY;
 CREATE POLICY lift_read ON lift FOR SELECT TO intake_acts USING (EXISTS (SELECT FROM planned_return p WHERE p.return_id = lift.return_id));

@@ -1,4 +1,4 @@
-CREATE TRIGGER notified_promise BEFORE INSERT OR UPDATE OF told_at ON notified FOR EACH ROW EXECUTE FUNCTION promise_days_to_object();
+CREATE TRIGGER notified_promise BEFORE INSERT OR UPDATE OF told_at ON notified FOR EACH ROW EXECUTE FUNCTION stamp_objection_deadline();
 
 ALTER TABLE notified ENABLE ROW LEVEL SECURITY;
 CREATE POLICY notified_read ON notified FOR SELECT TO intake_acts

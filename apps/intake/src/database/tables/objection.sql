@@ -1,6 +1,6 @@
-CREATE TRIGGER objection_holds_namesakes AFTER INSERT ON objection FOR EACH ROW WHEN (true) EXECUTE FUNCTION hold_namesakes();
+CREATE TRIGGER objection_holds_namesakes AFTER INSERT ON objection FOR EACH ROW WHEN (true) EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER objection_touches_insert AFTER INSERT ON objection REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE objection ENABLE ROW LEVEL SECURITY;
 CREATE POLICY objection_read ON objection FOR SELECT TO intake_acts

@@ -1,8 +1,10 @@
 CREATE TRIGGER objection_resolution_by_another BEFORE INSERT ON objection_resolution FOR EACH ROW EXECUTE FUNCTION refuse_own_resolution();
-CREATE TRIGGER objection_resolution_by_other_eyes AFTER INSERT ON objection_resolution FOR EACH ROW EXECUTE FUNCTION refuse_both_sides();
-CREATE TRIGGER objection_resolution_in_turn BEFORE INSERT ON objection_resolution FOR EACH ROW EXECUTE FUNCTION refuse_unearned_answer();
+CREATE TRIGGER objection_resolution_by_other_eyes AFTER INSERT ON objection_resolution FOR EACH ROW
+  EXECUTE FUNCTION refuse_conflicting_roles();
+CREATE TRIGGER objection_resolution_in_turn BEFORE INSERT ON objection_resolution FOR EACH ROW
+  EXECUTE FUNCTION refuse_unsupported_objection_answer();
 CREATE TRIGGER objection_resolution_touches_insert AFTER INSERT ON objection_resolution REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE objection_resolution ENABLE ROW LEVEL SECURITY;
 CREATE POLICY objection_resolution_read ON objection_resolution FOR SELECT TO intake_acts

@@ -10,14 +10,14 @@ CREATE POLICY person_identity_client ON person_identity FOR SELECT TO intake_act
     )
   );
 CREATE POLICY person_identity_consented ON person_identity FOR SELECT TO intake_acts
-  USING ((SELECT app_has_role('monitor')) AND consent_stands(return_id, person_ref, 'CN-06'));
+  USING ((SELECT app_has_role('monitor')) AND is_consent_valid(return_id, person_ref, 'CN-06'));
 CREATE POLICY person_identity_emergency ON person_identity FOR SELECT TO intake_acts
   USING (
     is_open_in_emergency(return_id)
     AND (coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%' OR partner_may_know(return_id, person_ref))
   );
 CREATE POLICY person_identity_linked ON person_identity FOR SELECT TO intake_acts
-  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_linked(return_id));
+  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_open_to_link(return_id));
 CREATE POLICY person_identity_own ON person_identity TO intake_acts
   USING (
     NOT (SELECT app_has_role('monitor'))

@@ -2,27 +2,27 @@
 -- organisations with roles that no HTTP request uses. The restrictive *_for_nobody policies hide everything from those roles if a user's
 -- context is set. The *_no_partner and *_no_monitor policies keep partners and monitors out, whatever a statement asks.
 CREATE TRIGGER planned_return_follows_refusals AFTER UPDATE OF organisation ON planned_return FOR EACH ROW
-  WHEN (old.organisation <> new.organisation) EXECUTE FUNCTION follow_handed_refusals();
+  WHEN (old.organisation <> new.organisation) EXECUTE FUNCTION apply_entry_refusals_after_transfer();
 CREATE TRIGGER planned_return_holds_later AFTER UPDATE ON planned_return REFERENCING OLD TABLE AS before NEW TABLE AS after
-  FOR EACH STATEMENT EXECUTE FUNCTION hold_later_files();
+  FOR EACH STATEMENT EXECUTE FUNCTION hold_after_linked_case_change();
 CREATE TRIGGER planned_return_holds_with_family AFTER UPDATE OF party_id ON planned_return FOR EACH ROW WHEN (new.party_id IS NOT NULL)
   EXECUTE FUNCTION hold_with_family();
 CREATE TRIGGER planned_return_joins BEFORE UPDATE OF party_id ON planned_return FOR EACH ROW
   WHEN (old.party_id IS DISTINCT FROM new.party_id) EXECUTE FUNCTION stamp_joining();
 CREATE TRIGGER planned_return_not_by_onlookers BEFORE UPDATE OF organisation, revision, submitted_at, party_id, responsible_officer,
-  deputy, deputy_from, deputy_until, team ON planned_return FOR EACH ROW EXECUTE FUNCTION refuse_change_by_onlookers();
+  deputy, deputy_from, deputy_until, team ON planned_return FOR EACH ROW EXECUTE FUNCTION refuse_change_by_observers();
 CREATE TRIGGER planned_return_only_forward BEFORE UPDATE OF revision, submitted_at, party_id ON planned_return FOR EACH ROW
   WHEN (old.revision IS DISTINCT FROM new.revision OR old.submitted_at IS DISTINCT FROM new.submitted_at
   OR old.party_id IS DISTINCT FROM new.party_id) EXECUTE FUNCTION refuse_rewritten_return();
 CREATE CONSTRAINT TRIGGER planned_return_revision_settled AFTER UPDATE OF revision ON planned_return DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (old.revision IS DISTINCT FROM new.revision AND old.revision > 0) EXECUTE FUNCTION settle_changed_revision();
+  FOR EACH ROW WHEN (old.revision IS DISTINCT FROM new.revision AND old.revision > 0) EXECUTE FUNCTION reevaluate_after_revision();
 CREATE TRIGGER planned_return_state_justified BEFORE INSERT OR UPDATE ON planned_return FOR EACH ROW
   WHEN (new.state IN ('approved', 'departed', 'departed-outside', 'arrived', 'in-follow-up', 'closed', 'withdrawn'))
   EXECUTE FUNCTION refuse_unjustified_state();
 CREATE TRIGGER revision_holds_namesakes AFTER UPDATE OF revision ON planned_return FOR EACH ROW WHEN (old.revision > 0
-  AND old.revision <> new.revision) EXECUTE FUNCTION hold_free_namesakes();
+  AND old.revision <> new.revision) EXECUTE FUNCTION hold_unlocked_name_matches();
 CREATE TRIGGER revision_holds_untied AFTER UPDATE OF revision ON planned_return FOR EACH ROW WHEN (old.revision <> new.revision
-  AND array_remove(new.former_parties, new.party_id) <> '{}'::uuid[]) EXECUTE FUNCTION hold_untied_with_child();
+  AND array_remove(new.former_parties, new.party_id) <> '{}'::uuid[]) EXECUTE FUNCTION hold_removed_adult_with_child();
 
 ALTER TABLE planned_return ENABLE ROW LEVEL SECURITY;
 CREATE POLICY planned_return_change ON planned_return FOR UPDATE TO intake_acts
@@ -47,9 +47,9 @@ CREATE POLICY planned_return_discard_own ON planned_return FOR DELETE TO intake_
     AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
   );
 CREATE POLICY planned_return_linked ON planned_return FOR SELECT TO intake_acts
-  USING (current_setting('app.user_id', true) LIKE 'link|%' AND is_linked(return_id));
+  USING (current_setting('app.user_id', true) LIKE 'link|%' AND is_open_to_link(return_id));
 CREATE POLICY planned_return_linked_change ON planned_return FOR UPDATE TO intake_acts
-  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_linked(return_id))
+  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_open_to_link(return_id))
   WITH CHECK (true);
 CREATE POLICY planned_return_read ON planned_return FOR SELECT TO intake_acts
   USING (

@@ -1,9 +1,9 @@
 CREATE TRIGGER no_suspends_own_files AFTER INSERT ON recheck FOR EACH ROW WHEN (new.kind = 'consent' AND new.outcome = 'fails')
-  EXECUTE FUNCTION suspend_own_files();
+  EXECUTE FUNCTION suspend_after_linked_refusal();
 CREATE TRIGGER recheck_holds_namesakes AFTER INSERT ON recheck FOR EACH ROW WHEN (new.outcome = 'fails'
-  AND new.kind IN ('fitness', 'litigation')) EXECUTE FUNCTION hold_namesakes();
+  AND new.kind IN ('fitness', 'litigation')) EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER recheck_touches_insert AFTER INSERT ON recheck REFERENCING NEW TABLE AS changed FOR EACH ROW WHEN (new.outcome = 'fails')
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE recheck ENABLE ROW LEVEL SECURITY;
 CREATE POLICY recheck_read ON recheck FOR SELECT TO intake_acts

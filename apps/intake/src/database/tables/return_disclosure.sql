@@ -9,7 +9,7 @@ CREATE POLICY return_disclosure_client ON return_disclosure FOR SELECT TO intake
     )
   );
 CREATE POLICY return_disclosure_linked ON return_disclosure FOR SELECT TO intake_acts
-  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_linked(return_id));
+  USING ((SELECT current_setting('app.user_id', true) LIKE 'link|%') AND is_open_to_link(return_id));
 CREATE POLICY return_disclosure_own ON return_disclosure TO intake_acts
   USING (
     NOT (SELECT app_has_role('monitor'))

@@ -1,5 +1,5 @@
 CREATE TRIGGER risk_review_touches_insert AFTER INSERT ON risk_review REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE risk_review ENABLE ROW LEVEL SECURITY;
 CREATE POLICY risk_review_read ON risk_review FOR SELECT TO intake_acts

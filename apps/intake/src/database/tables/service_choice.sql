@@ -1,8 +1,8 @@
 CREATE TRIGGER service_choice_stamped BEFORE INSERT ON service_choice FOR EACH ROW EXECUTE FUNCTION stamp_choice();
 CREATE TRIGGER service_choice_touches_insert AFTER INSERT ON service_choice REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 CREATE TRIGGER service_choice_word_of_the_person BEFORE INSERT ON service_choice FOR EACH ROW WHEN (new.service = 'SV-15'
-  AND new.choice = 'accepted') EXECUTE FUNCTION refuse_tracing_after_no();
+  AND new.choice = 'accepted') EXECUTE FUNCTION refuse_tracing_after_refusal();
 
 ALTER TABLE service_choice ENABLE ROW LEVEL SECURITY;
 CREATE POLICY service_choice_read ON service_choice FOR SELECT TO intake_acts

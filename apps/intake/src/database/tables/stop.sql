@@ -1,7 +1,9 @@
-CREATE TRIGGER stop_holds_namesakes AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause <> 'same-person') EXECUTE FUNCTION hold_namesakes();
+CREATE TRIGGER stop_holds_namesakes AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause <> 'same-person')
+  EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER stop_touches_insert AFTER INSERT ON stop REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
-CREATE TRIGGER stop_whereabouts AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause = 'person-missing') EXECUTE FUNCTION hold_after_news();
+  EXECUTE FUNCTION reevaluate_changed_returns();
+CREATE TRIGGER stop_whereabouts AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause = 'person-missing')
+  EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE stop ENABLE ROW LEVEL SECURITY;
 CREATE POLICY stop_read ON stop FOR SELECT TO intake_acts USING (EXISTS (SELECT FROM planned_return p WHERE p.return_id = stop.return_id));

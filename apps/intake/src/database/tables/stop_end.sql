@@ -1,7 +1,7 @@
-CREATE TRIGGER stop_end_by_another AFTER INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_both_sides();
-CREATE TRIGGER stop_end_names_earlier_files BEFORE INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_unnamed_outcome();
+CREATE TRIGGER stop_end_by_another AFTER INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_conflicting_roles();
+CREATE TRIGGER stop_end_names_earlier_files BEFORE INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_unreviewed_links();
 CREATE TRIGGER stop_end_touches_insert AFTER INSERT ON stop_end REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE stop_end ENABLE ROW LEVEL SECURITY;
 CREATE POLICY stop_end_read ON stop_end FOR SELECT TO intake_acts

@@ -1,11 +1,11 @@
 CREATE TRIGGER support_confirmation_ends AFTER UPDATE OF status ON support_confirmation FOR EACH ROW WHEN (old.status = 'standing'
-  AND new.status <> 'standing') EXECUTE FUNCTION suspend_without_promise();
+  AND new.status <> 'standing') EXECUTE FUNCTION suspend_after_support_ended();
 CREATE TRIGGER support_confirmation_hour_heard BEFORE INSERT OR UPDATE OF accepted_arrival_at ON support_confirmation FOR EACH ROW
-  WHEN (new.accepted_arrival_at IS NOT NULL) EXECUTE FUNCTION stamp_accepted_hour();
+  WHEN (new.accepted_arrival_at IS NOT NULL) EXECUTE FUNCTION stamp_accepted_arrival();
 CREATE TRIGGER support_confirmation_touches_insert AFTER INSERT ON support_confirmation REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 CREATE TRIGGER support_confirmation_touches_update AFTER UPDATE ON support_confirmation REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE support_confirmation ENABLE ROW LEVEL SECURITY;
 CREATE POLICY support_confirmation_read ON support_confirmation FOR SELECT TO intake_acts

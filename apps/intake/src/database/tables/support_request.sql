@@ -1,7 +1,7 @@
 CREATE TRIGGER support_request_touches_insert AFTER INSERT ON support_request REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 CREATE TRIGGER support_request_touches_update AFTER UPDATE ON support_request REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
-  EXECUTE FUNCTION touch_returns();
+  EXECUTE FUNCTION reevaluate_changed_returns();
 
 ALTER TABLE support_request ENABLE ROW LEVEL SECURITY;
 CREATE POLICY support_request_read ON support_request FOR SELECT TO intake_acts

@@ -1,6 +1,6 @@
 -- Orders contain no personal data, and every case's state depends on them. A senior officer's order binds their own authority; a monitor's
 -- can bind any.
-CREATE TRIGGER suspension_order_touches AFTER INSERT ON suspension_order FOR EACH ROW EXECUTE FUNCTION touch_returns_of_order();
+CREATE TRIGGER suspension_order_touches AFTER INSERT ON suspension_order FOR EACH ROW EXECUTE FUNCTION suspend_under_order();
 
 ALTER TABLE suspension_order ENABLE ROW LEVEL SECURITY;
 CREATE POLICY suspension_order_read ON suspension_order FOR SELECT TO intake_acts, intake_projections, intake_worker USING (true);

@@ -1,4 +1,4 @@
-CREATE TRIGGER suspension_order_end_wakes AFTER INSERT ON suspension_order_end FOR EACH ROW EXECUTE FUNCTION wake_returns_of_order();
+CREATE TRIGGER suspension_order_end_wakes AFTER INSERT ON suspension_order_end FOR EACH ROW EXECUTE FUNCTION refresh_after_order_ended();
 
 ALTER TABLE suspension_order_end ENABLE ROW LEVEL SECURITY;
 CREATE POLICY suspension_order_end_read ON suspension_order_end FOR SELECT TO intake_acts, intake_projections, intake_worker USING (true);

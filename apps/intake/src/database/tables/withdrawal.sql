@@ -1,6 +1,6 @@
 CREATE TRIGGER withdrawal_suspends AFTER INSERT ON withdrawal FOR EACH ROW EXECUTE FUNCTION suspend_ended_case('withdrawn');
 CREATE TRIGGER withdrawal_suspends_own_files AFTER INSERT ON withdrawal FOR EACH ROW WHEN (new.by = 'person')
-  EXECUTE FUNCTION suspend_own_files();
+  EXECUTE FUNCTION suspend_after_linked_refusal();
 
 ALTER TABLE withdrawal ENABLE ROW LEVEL SECURITY;
 CREATE POLICY withdrawal_read ON withdrawal FOR SELECT TO intake_acts

@@ -65,7 +65,7 @@ const TURNS_OF_STEPS = { first: 'decision', second: 'second-signature', reconfir
 
 /** Whether whoever is behind this account stood on another side of the return: as the guard of the database judges it, who knows deputies and second accounts. */
 export async function isOnOtherSide(tx: Tx, returnId: string, step: SigningStep, userId: string): Promise<boolean> {
-  const rows = await tx.query<{ barred: readonly string[] }[]>('SELECT barred_from($1, $2, ARRAY[$3::text]) AS barred', [
+  const rows = await tx.query<{ barred: readonly string[] }[]>('SELECT accounts_barred_from_step($1, $2, ARRAY[$3::text]) AS barred', [
     TURNS_OF_STEPS[step],
     returnId,
     userId,

@@ -688,7 +688,7 @@ describe('her word on a refused return', () => {
     expect(await send('olga.officer', '', { facts })).toMatchObject({ state: 'refused', revision: 2 });
     expect(await intake.heard(intake.partner, ReturnRevised, file)).toMatchObject({ refusedRevision: 1 });
     expect(await send('omar.officer', '', { facts: { shareWithPartner: 'no', detained: 'yes' } })).toMatchObject({ state: 'under-review' });
-    expect(await guard(`other_sides(return_id, 3, 1, 'first')`)).toEqual([expect.stringContaining('omar')]);
+    expect(await guard(`conflicting_accounts(return_id, 3, 1, 'first')`)).toEqual([expect.stringContaining('omar')]);
     expect(codesOf(await read('/decision'))).not.toContain('freer-decides');
   });
 

@@ -442,9 +442,10 @@ test('a partner that comes back has said yes since it came back, and not since i
     await addConfirmation(intake.projections, returnId, EIGHT),
     `partner_id = ${first}, stands_since = guard_now() + interval '3 hours'`,
   );
-  const { rows } = await intake.outside.query(`SELECT DISTINCT since > guard_now() + interval '2 hours' AS late FROM taken_over($1)`, [
-    returnId,
-  ]);
+  const { rows } = await intake.outside.query(
+    `SELECT DISTINCT since > guard_now() + interval '2 hours' AS late FROM reassigned_services($1)`,
+    [returnId],
+  );
   expect(rows).toEqual([{ late: true }]);
 });
 

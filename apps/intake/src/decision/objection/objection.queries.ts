@@ -21,9 +21,9 @@ export interface StoredObjection {
 export async function findObjection(tx: Tx, objectionId: string): Promise<StoredObjection | undefined> {
   const rows = await tx.query<StoredObjection[]>(
     `SELECT o.objection_id AS "objectionId", o.return_id AS "returnId", p.case_ref AS "caseRef", o.organisation, o.lodged_by AS "lodgedBy", o.lodged_role AS "lodgedRole",
-            has_answer(o.objection_id) AS "hasAnswer",
+            has_objection_answer(o.objection_id) AS "hasAnswer",
             EXISTS (SELECT FROM act a WHERE a.return_id = o.return_id AND a.retracts = o.act_id) AS retracted,
-            outcome_of(o.objection_id) AS outcome,
+            objection_outcome(o.objection_id) AS outcome,
             ARRAY(SELECT DISTINCT d.decided_by FROM decision d WHERE d.return_id = o.return_id
                   UNION SELECT a.confirmed_by FROM approval a WHERE a.return_id = o.return_id AND a.confirmed_by IS NOT NULL) AS "decidedBy"
        FROM objection o JOIN planned_return p ON p.return_id = o.return_id

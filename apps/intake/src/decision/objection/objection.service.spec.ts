@@ -138,7 +138,7 @@ describe('an objection', () => {
   test('that was answered stands again once its answer is gone, until another change answers it', async () => {
     const stands = async (objectionId: string) => {
       const { rows } = await intake.outside.query<{ stands: boolean }>(
-        'SELECT objection_stands(o) AS stands FROM objection o WHERE objection_id = $1',
+        'SELECT is_objection_active(o) AS stands FROM objection o WHERE objection_id = $1',
         [objectionId],
       );
       return rows[0]?.stands;

@@ -88,8 +88,8 @@ type Asked = Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { read
 type Named = readonly { readonly personRef: string }[];
 
 /** Of person `n` and consent `$2`, on which the last word was `said`. */
-const STANDS = 'consent_stands(n.return_id, n.person_ref, $2)';
-const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND no_since_yes_at(n.person_ref, $2) IS NULL
+const STANDS = 'is_consent_valid(n.return_id, n.person_ref, $2)';
+const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND sharing_withdrawn_by_fact_at(n.person_ref, $2) IS NULL
   AND NOT is_refused_elsewhere(n.return_id, n.person_ref, $2)
   AND NOT EXISTS (SELECT FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2 AND k.at = said.at AND NOT k.given)`;
 

@@ -396,7 +396,7 @@ test('so does a promise that ends because its partner is suspended or in a confl
 test('after a hand-over a link names the authority that asked, and takes only what speaks against the return', async () => {
   const of = await registered();
   const { requestId, link } = await ask(of);
-  const sql = `SELECT json_array_length(asked_about(return_id) -> 'requests') AS awaited FROM planned_return WHERE case_ref = $1`;
+  const sql = `SELECT json_array_length(pending_requests_and_invitees(return_id) -> 'requests') AS awaited FROM planned_return WHERE case_ref = $1`;
   expect((await intake.outside.query(sql, [of.caseRef])).rows).toEqual([{ awaited: 1 }]);
   await intake.get('oskar.officer', '/api/returns');
   const handOver = { to: 'authority-south', reasons: 'She has moved to a shelter in the south.' };

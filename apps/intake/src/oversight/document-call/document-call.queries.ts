@@ -68,7 +68,7 @@ export async function isRecordOf(tx: Tx, returnId: string, evidenceId: string): 
  */
 export async function mayShowIdentity(tx: Tx, { returnId, evidenceId }: Pick<DocumentCall, 'returnId' | 'evidenceId'>): Promise<boolean> {
   const rows = await tx.query<{ stands: boolean }[]>(
-    `SELECT bool_and(consent_stands(n.return_id, n.person_ref, 'CN-06') IS TRUE) AS stands FROM evidence e JOIN person n USING (return_id)
+    `SELECT bool_and(is_consent_valid(n.return_id, n.person_ref, 'CN-06') IS TRUE) AS stands FROM evidence e JOIN person n USING (return_id)
       WHERE e.return_id = $1 AND e.evidence_id = $2 AND coalesce(n.person_ref = ANY (persons_concerned(e)), n.left_at IS NULL)
         AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)
         AND NOT ${PASSED_ON}`,

@@ -96,20 +96,19 @@ export async function insertDraw(
 export function drawnRecords(tx: Tx, month: string, { seed, size }: Pick<Draw, 'seed' | 'size'>): Promise<DrawnRecord[]> {
   return tx.query<DrawnRecord[]>(
     `SELECT case_ref AS "caseRef", evidence_id AS "evidenceId", kind, basis, issuer_role AS "issuerRole", files
-       FROM drawn_evidence($1::date::timestamp AT TIME ZONE 'UTC', $2, $3)`,
+       FROM sample_evidence($1::date::timestamp AT TIME ZONE 'UTC', $2, $3)`,
     [month, seed, size],
   );
 }
 
 export async function monthPage(tx: Tx, month: string, after: string | null, limit: number): Promise<string[]> {
-  const rows = await tx.query<{ id: string }[]>(`SELECT id FROM month_page($1::date::timestamp AT TIME ZONE 'UTC', $2, $3) AS id`, [
-    month,
-    after,
-    limit,
-  ]);
+  const rows = await tx.query<{ id: string }[]>(
+    `SELECT id FROM evidence_ids_of_month($1::date::timestamp AT TIME ZONE 'UTC', $2, $3) AS id`,
+    [month, after, limit],
+  );
   return rows.map(({ id }) => id);
 }
 
 export function documentSigns(tx: Tx, since: Date): Promise<DocumentSign[]> {
-  return tx.query<DocumentSign[]>('SELECT sign, subject, cases, times, case_refs AS "caseRefs" FROM document_signs($1)', [since]);
+  return tx.query<DocumentSign[]>('SELECT sign, subject, cases, times, case_refs AS "caseRefs" FROM evidence_warning_signs($1)', [since]);
 }

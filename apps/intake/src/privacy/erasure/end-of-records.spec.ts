@@ -282,7 +282,7 @@ test('ten years after its closing the whole record goes by itself; what is open,
   await closed(held);
   await intake.clock.advance({ days: TEN_YEARS - 2 });
   await due();
-  expect((await intake.outside.query('SELECT FROM end_records($1, 10)', [intake.clock.now()])).rowCount).toBe(0);
+  expect((await intake.outside.query('SELECT FROM delete_expired_cases($1, 10)', [intake.clock.now()])).rowCount).toBe(0);
   expect(await tablesNaming(file)).toEqual(expect.arrayContaining(['act', 'closing', 'planned_return', 'return_revision']));
   await intake.clock.advance({ days: 3 });
   await due();

@@ -110,7 +110,7 @@ export function endRecords(
   closedBefore: Date,
   limit: number,
 ): Promise<{ readonly caseRef: string; readonly organisation: string }[]> {
-  return tx.query('SELECT case_ref AS "caseRef", organisation FROM end_records($1, $2)', [closedBefore, limit]);
+  return tx.query('SELECT case_ref AS "caseRef", organisation FROM delete_expired_cases($1, $2)', [closedBefore, limit]);
 }
 
 /** How somebody stands who is to be erased alone; undefined where this is nobody of the case. */

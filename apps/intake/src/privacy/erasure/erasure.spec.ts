@@ -778,7 +778,7 @@ test('who was taken off a return is erased by the same rules, or at once when as
   await eraseDue();
   expect(await left()).toEqual([1, 2]);
   // Nobody asks for the name of somebody who does not travel: it would hold up the others for good.
-  expect((await intake.outside.query('SELECT names_everybody($1) AS named', [asked.returnId])).rows).toEqual([{ named: true }]);
+  expect((await intake.outside.query('SELECT are_all_identified($1) AS named', [asked.returnId])).rows).toEqual([{ named: true }]);
   await intake.clock.advance({ days: 364 });
   await eraseDue();
   expect(await left()).toEqual([1, 2]);

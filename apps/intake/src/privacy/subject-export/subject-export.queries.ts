@@ -37,7 +37,7 @@ export async function personsOnFile(tx: Tx, returnId: string): Promise<{ readonl
 /** Returns of the same authority that may be about the same person: of another one's nobody here learns the reference. */
 export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ caseRef: string }[]>(
-    'SELECT f.case_ref AS "caseRef" FROM related_files($1) f WHERE f.case_ref IS NOT NULL',
+    'SELECT f.case_ref AS "caseRef" FROM linked_case_summaries($1) f WHERE f.case_ref IS NOT NULL',
     [returnId],
   );
   return rows.map(({ caseRef }) => caseRef);

@@ -31,7 +31,7 @@ export async function endRequestsTo(tx: Tx, returnId: string, issuerRoles: reado
 
 export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
   return tx.query<Access[]>(
-    `SELECT user_id AS "userId", role, granted_at AS "grantedAt", has_come_in(return_id, user_id) AS "hasComeIn"
+    `SELECT user_id AS "userId", role, granted_at AS "grantedAt", has_opened_case(return_id, user_id) AS "hasComeIn"
        FROM case_access WHERE return_id = $1 AND ended_at IS NULL ORDER BY role, user_id`,
     [returnId],
   );
@@ -39,6 +39,6 @@ export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
 
 /** Whether this account looks after somebody in another open case, of whichever authority. */
 export async function isLetInElsewhere(tx: Tx, returnId: string, userId: string): Promise<boolean> {
-  const rows = await tx.query<{ elsewhere: boolean }[]>('SELECT is_let_in_elsewhere($2, $1) AS elsewhere', [returnId, userId]);
+  const rows = await tx.query<{ elsewhere: boolean }[]>('SELECT has_access_elsewhere($2, $1) AS elsewhere', [returnId, userId]);
   return rows[0]?.elsewhere ?? true;
 }

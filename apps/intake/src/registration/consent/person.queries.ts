@@ -62,7 +62,7 @@ export async function wasConsentTakenBack(tx: Tx, returnId: string): Promise<boo
 export async function isNewestWord(tx: Tx, { consentId, personRef, code, at, given }: ConsentRow): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM consent k WHERE k.person_ref = $1 AND k.code = $2 AND k.consent_id <> $3 AND (k.at > $4 OR (k.at = $4 AND NOT k.given AND $5))
-      UNION ALL SELECT WHERE $5 AND no_since_yes_at($1, $2) >= $4 LIMIT 1`,
+      UNION ALL SELECT WHERE $5 AND sharing_withdrawn_by_fact_at($1, $2) >= $4 LIMIT 1`,
     [personRef, code, consentId, at, given],
   );
   return rows.length === 0;
@@ -88,12 +88,12 @@ export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow
 
 /** Of a yes that is not on record yet: whether it follows one that she took back as a fact. */
 export async function isGivenAgain(tx: Tx, { personRef, code, at }: ConsentRow): Promise<boolean> {
-  return (await tx.query<object[]>('SELECT WHERE no_since_yes_at($1, $2) < $3', [personRef, code, at])).length > 0;
+  return (await tx.query<object[]>('SELECT WHERE sharing_withdrawn_by_fact_at($1, $2) < $3', [personRef, code, at])).length > 0;
 }
 
 /** When she said a no that still stands from before a correction gave her this reference. */
 export async function formerNoAt(tx: Tx, { personRef, code }: ConsentRow): Promise<Date | null> {
-  const [{ at }] = await tx.query<[{ at: Date | null }]>('SELECT former_no_at($1, $2) AS at', [personRef, code]);
+  const [{ at }] = await tx.query<[{ at: Date | null }]>('SELECT former_refusal_at($1, $2) AS at', [personRef, code]);
   return at;
 }
 
@@ -105,7 +105,7 @@ export async function isRefusedElsewhere(tx: Tx, { returnId, personRef, code }: 
 
 /** Of a yes that is on record: whether it ends for her other files a no on this one, also one that was only a fact. */
 export async function endsNoToSharing(tx: Tx, consentId: string): Promise<boolean> {
-  const rows = await tx.query<{ ends: boolean }[]>('SELECT ends_no_to_sharing($1) AS ends', [consentId]);
+  const rows = await tx.query<{ ends: boolean }[]>('SELECT ends_sharing_refusal($1) AS ends', [consentId]);
   return rows[0]?.ends ?? true;
 }
 

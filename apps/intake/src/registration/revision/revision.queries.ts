@@ -63,5 +63,5 @@ export async function retractEvidence(
 
 /** Takes back the papers of whoever was the principal and is no more, also what others issued: they are about somebody else. */
 export async function setPapersAside(tx: Tx, returnId: string, revision: number, actId: string): Promise<void> {
-  await tx.query('SELECT set_papers_aside($1, $2, $3)', [returnId, revision, actId]);
+  await tx.query('SELECT retract_replaced_principal_evidence($1, $2, $3)', [returnId, revision, actId]);
 }

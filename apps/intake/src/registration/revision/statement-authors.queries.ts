@@ -55,7 +55,7 @@ export async function consentsRefused(tx: Tx, returnId: string): Promise<Consent
     `SELECT DISTINCT said.code FROM consent said JOIN person n USING (return_id)
       WHERE said.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL
         AND (NOT (SELECT k.given FROM consent k WHERE k.person_ref = n.person_ref AND k.code = said.code ORDER BY k.at DESC, k.given LIMIT 1)
-             OR former_no_at(n.person_ref, said.code) IS NOT NULL OR no_since_yes_at(n.person_ref, said.code) IS NOT NULL)`,
+             OR former_refusal_at(n.person_ref, said.code) IS NOT NULL OR sharing_withdrawn_by_fact_at(n.person_ref, said.code) IS NOT NULL)`,
     [returnId],
   );
   return rows.map(({ code }) => code);

@@ -4,7 +4,7 @@ import type { NamedFile, RelatedFile } from './linked-case.js';
 
 export function relatedFiles(tx: Tx, returnId: string): Promise<RelatedFile[]> {
   return tx.query<RelatedFile[]>(
-    `SELECT f.file_ref AS "fileRef", f.relation, f.authority, f.case_ref AS "caseRef", f.outcome, f.questions, f.named FROM related_files($1) f`,
+    `SELECT f.file_ref AS "fileRef", f.relation, f.authority, f.case_ref AS "caseRef", f.outcome, f.questions, f.named FROM linked_case_summaries($1) f`,
     [returnId],
   );
 }
@@ -12,7 +12,7 @@ export function relatedFiles(tx: Tx, returnId: string): Promise<RelatedFile[]> {
 /** Whether files wait for a review beside those that are shown. */
 export async function hasFurtherFiles(tx: Tx, returnId: string, shown: readonly RelatedFile[]): Promise<boolean> {
   const refs = shown.map(({ fileRef }) => fileRef);
-  const [{ further }] = await tx.query<[{ further: boolean }]>('SELECT has_further_files($1, $2) AS further', [returnId, refs]);
+  const [{ further }] = await tx.query<[{ further: boolean }]>('SELECT has_more_unreviewed_links($1, $2) AS further', [returnId, refs]);
   return further;
 }
 
@@ -85,7 +85,7 @@ export async function noteSecondLook(tx: Tx, begunAt: Date): Promise<void> {
 
 /** Looks at these again: two at the same moment did not see each other. Returns how many were halted. */
 export async function holdForEarlierFiles(tx: Tx, returnIds: readonly string[]): Promise<number> {
-  const rows = await tx.query<{ held: number }[]>('SELECT hold_for_earlier_files($1) AS held', [returnIds]);
+  const rows = await tx.query<{ held: number }[]>('SELECT link_and_hold_cases($1) AS held', [returnIds]);
   return rows[0]?.held ?? 0;
 }
 

@@ -3,14 +3,14 @@ import type { Tx } from '@safeguard/persistence';
 
 /** A no of hers to family tracing that no yes has ended. */
 export async function hasNoToTracing(tx: Tx, returnId: string): Promise<boolean> {
-  return (await tx.query<unknown[]>('SELECT FROM words_against_tracing($1) WHERE is_no', [returnId])).length > 0;
+  return (await tx.query<unknown[]>('SELECT FROM tracing_refusals($1) WHERE is_no', [returnId])).length > 0;
 }
 
 /** The current revision adds family tracing, and her yes to it no longer stands. */
 export async function addsUnwantedTracing(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision)
-      WHERE p.return_id = $1 AND $2 = ANY (v.added_services) AND EXISTS (SELECT FROM words_against_tracing($1))`,
+      WHERE p.return_id = $1 AND $2 = ANY (v.added_services) AND EXISTS (SELECT FROM tracing_refusals($1))`,
     [returnId, FAMILY_TRACING],
   );
   return rows.length > 0;

@@ -49,7 +49,7 @@ test.each([
   await addReview(intake.projections, file, { version: 2, revision: 2 });
   await addRequest(intake.projections, file.returnId, 2, EIGHT);
   const { rows } = await intake.outside.query(
-    `SELECT 'SV-16' = ANY (c.uncovered) AS wanted, s.acts -> 'declinedByPerson' AS declined FROM support_cover($1, guard_now()) c, case_standing(ARRAY[$1]::uuid[]) s`,
+    `SELECT 'SV-16' = ANY (c.uncovered) AS wanted, s.acts -> 'declinedByPerson' AS declined FROM support_cover($1, guard_now()) c, case_snapshots(ARRAY[$1]::uuid[]) s`,
     [file.returnId],
   );
   expect(rows).toEqual([counts ? { wanted: false, declined: ['SV-16'] } : { wanted: true, declined: null }]);

@@ -16,13 +16,13 @@ export async function departureRecord(
 ): Promise<StoredDepartureRecord> {
   const of = [returnId, decision?.revision ?? 0, decision?.attempt ?? 0];
   const rechecks = await tx.query<Recheck[]>(
-    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", is_planned_since($1, x.checked_at) AS "plannedSince",
-            x.recheck_id = ANY (looks_awaiting_paper($1)) AS "awaitsPaper"
+    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", is_travel_replanned_since($1, x.checked_at) AS "plannedSince",
+            x.recheck_id = ANY (failed_checks_awaiting_evidence($1)) AS "awaitsPaper"
        FROM recheck x WHERE x.return_id = $1 AND ${KEPT}`,
     [returnId],
   );
   const notifications = await tx.query<Notification[]>(
-    `SELECT CASE WHEN x.understood THEN still_told(x) ELSE x.told END AS told,
+    `SELECT CASE WHEN x.understood THEN still_notified(x) ELSE x.told END AS told,
             x.told_at AS "toldAt", x.understood, x.last_day::text AS "lastDay", x.last_day_ends_at AS "end" FROM notified x
       WHERE x.return_id = $1 AND x.decision_revision = $2 AND x.attempt = $3 AND ${KEPT}
         -- Who was told that the return is on hold was given neither reasons nor a last day.
@@ -34,10 +34,10 @@ export async function departureRecord(
     of,
   );
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(
-    `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
+    `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, are_all_identified($1) AS identified,
             has_parent_elsewhere($1) AS "parentElsewhere", named_parent($1) AS "namedParent", is_parent_in_doubt($1) AS "parentInDoubt",
             has_adult_along($1) AS "adultAlong", leaves_child_of_former_family($1) AS "leavesChildOfFormerFamily",
-            is_unnamed_to_partner($1) AS "unnamedToPartner",
+            lacks_consent_to_inform_partner($1) AS "unnamedToPartner",
             (SELECT json_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) FROM calendar_of($1) c) AS calendar,
             (SELECT greatest(max(x.at), max(d.departed_at), reconfirmed_at($1)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
               WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "resumedAt",
@@ -45,7 +45,7 @@ export async function departureRecord(
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
             ARRAY(SELECT unnest(c.authority_conditions) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing') AS "authorityConditions",
-            ARRAY(SELECT to_json(s) FROM unplanned_stops($1) s) AS "unplannedStops", is_fit_for_one_journey($1) AS "fitForOneJourney",
+            ARRAY(SELECT to_json(s) FROM unplanned_stops($1) s) AS "unplannedStops", needs_fitness_check_per_journey($1) AS "fitForOneJourney",
             was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
        FROM (SELECT max(d.decided_at) AS at FROM decision d WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3) signed`,
     of,

@@ -185,7 +185,7 @@ test.each([
   const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
   const { journeyId } = (await prospect()).journeys[0];
   const held = async () => {
-    const { rows } = await intake.outside.query('SELECT hour_obstacles($1, $2) AS open', [file.returnId, journeyId]);
+    const { rows } = await intake.outside.query('SELECT arrival_obstacles($1, $2) AS open', [file.returnId, journeyId]);
     return [codes(await prospect()).includes('met-by-another'), rows[0].open];
   };
   expect(await held()).toEqual([true, ['met-by-another']]);
@@ -247,7 +247,7 @@ describe('a rebooked journey', () => {
   async function heldBy(file: CaseFile, code: string, ofGuard = code): Promise<boolean[]> {
     const told = await prospect(file);
     const { rows } = await intake.outside.query(
-      'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || hour_obstacles($1, $2)) AS held',
+      'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || arrival_obstacles($1, $2)) AS held',
       [file.returnId, told.journeys[0].journeyId, ofGuard],
     );
     return [codes(told).includes(code), rows[0].held];
@@ -770,7 +770,7 @@ describe('a departure is refused, and says why', () => {
     const endsAt = async (hour: string) => {
       const aged = `UPDATE approval SET granted_at = $2::timestamptz - interval '30 days' WHERE return_id = $1`;
       await intake.outside.query(aged, [file.returnId, `${travelDay}T${hour}:00Z`]);
-      const guard = 'SELECT hour_obstacles($1, journey_id) AS open FROM journey_return WHERE return_id = $1';
+      const guard = 'SELECT arrival_obstacles($1, journey_id) AS open FROM journey_return WHERE return_id = $1';
       return [(await intake.outside.query(guard, [file.returnId])).rows[0].open, codes((await depart(file)).body)];
     };
     expect(await endsAt('09:00')).toEqual([['G-13'], ['T-16']]);
@@ -1400,7 +1400,7 @@ describe('a family', () => {
       await intake.clock.advance({ minutes: 1 });
       await divert(file, hour, { happenedAt });
     }
-    const awaited = `SELECT jsonb_path_query_first(to_jsonb(s), '$.**.scheduledArrivalAt') AS at FROM case_standing($1) s`;
+    const awaited = `SELECT jsonb_path_query_first(to_jsonb(s), '$.**.scheduledArrivalAt') AS at FROM case_snapshots($1) s`;
     expect((await intake.outside.query(awaited, [[file.returnId]])).rows).toEqual([{ at: Date.parse(`${travelDay}T19:00:00Z`) }]);
   });
 
@@ -1831,7 +1831,7 @@ describe('a family', () => {
     expect(adults).toMatchObject([{ caseRef: mother.caseRef, state: 'departed' }]);
     await names(child, mother);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
-    expect((await intake.acts.query('SELECT is_replaced_file($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
+    expect((await intake.acts.query('SELECT is_replaced_case($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
   });
 
   test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {

@@ -92,7 +92,7 @@ export class FamilyService {
     );
   }
 
-  /** On record in this case alone. Upon the act the database takes the other out and halts all (`untie_family`), or refuses: `shared-journey` 409. */
+  /** On record in this case alone. Upon the act the database takes the other out and halts all (`remove_from_family`), or refuses: `shared-journey` 409. */
   untie(caller: Caller, caseRef: string, revision: number, dto: FamilyRemovalDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const right = 'return.untie-family';
     const removedReturn = dto.remove.toLowerCase();

@@ -15,7 +15,7 @@ export function openIdentities(tx: Tx, returnId: string, consent: 'CN-06' | null
   return tx.query<SealedIdentity[]>(
     `SELECT n.person_ref AS "personRef", n.role, i.sealed FROM person n LEFT JOIN person_identity i USING (person_ref)
       WHERE n.return_id = $1 AND n.left_at IS NULL AND (i.person_ref IS NOT NULL OR n.erased_at IS NOT NULL)
-        AND ($2::text IS NULL OR consent_stands(n.return_id, n.person_ref, $2)) ORDER BY n.role DESC, n.person_ref`,
+        AND ($2::text IS NULL OR is_consent_valid(n.return_id, n.person_ref, $2)) ORDER BY n.role DESC, n.person_ref`,
     [returnId, consent],
   );
 }

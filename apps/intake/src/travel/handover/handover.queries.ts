@@ -24,12 +24,12 @@ export interface HandoverFile {
   readonly services: readonly string[];
 }
 
-/** What the leading partner is handed: its own promise, and of the case what the database tells it (`handed_file`, `handed_persons`). */
+/** What the leading partner is handed: its own promise, and of the case what the database tells it (`handover_facts`, `handover_persons`). */
 export async function handoverFile(tx: Tx, returnId: string, organisation: string): Promise<HandoverFile> {
   const [file] = await tx.query<Omit<HandoverFile, 'persons'>[]>(
     `WITH own AS (SELECT lead, services FROM support_confirmation WHERE return_id = $1 AND status = 'standing' AND organisation = $2)
      SELECT f.*, (SELECT bool_or(lead) FROM own) AS leads, ARRAY(SELECT DISTINCT unnest(services) FROM own ORDER BY 1) AS services
-       FROM handed_file($1) f`,
+       FROM handover_facts($1) f`,
     [returnId, organisation],
   );
   if (file === undefined)
@@ -43,7 +43,7 @@ export async function handoverFile(tx: Tx, returnId: string, organisation: strin
       persons: [],
       services: [],
     };
-  return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handed_persons($1)', [returnId]) };
+  return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handover_persons($1)', [returnId]) };
 }
 
 export interface HandedDeparture {
@@ -52,7 +52,7 @@ export interface HandedDeparture {
 }
 
 export async function handedDeparture(tx: Tx, returnId: string): Promise<HandedDeparture | null> {
-  return (await tx.query<HandedDeparture[]>('SELECT * FROM handed_departure($1)', [returnId]))[0] ?? null;
+  return (await tx.query<HandedDeparture[]>('SELECT * FROM handover_departure($1)', [returnId]))[0] ?? null;
 }
 
 /** `sealed`: the words of the act, of which the partner is told the place alone. */
@@ -64,5 +64,5 @@ export interface SealedDiversion {
 
 /** The last one of this departure. */
 export async function handedDiversion(tx: Tx, returnId: string, departureId: string): Promise<SealedDiversion | null> {
-  return (await tx.query<SealedDiversion[]>('SELECT * FROM handed_diversion($1, $2)', [returnId, departureId]))[0] ?? null;
+  return (await tx.query<SealedDiversion[]>('SELECT * FROM handover_diversion($1, $2)', [returnId, departureId]))[0] ?? null;
 }

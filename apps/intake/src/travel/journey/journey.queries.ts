@@ -34,7 +34,7 @@ const journey = (served = ''): string => `
                 WHERE r.journey_id = j.journey_id AND r.version = j.version ORDER BY p.case_ref) AS returns
     FROM journey j`;
 /** Also of the versions that the caller does not see, as they serve none of its cases. */
-const NEWEST = 'j.version = newest_version(j.journey_id)';
+const NEWEST = 'j.version = newest_journey_version(j.journey_id)';
 
 export async function findJourney(tx: Tx, journeyId: string): Promise<StoredJourney | undefined> {
   const rows = await tx.query<StoredJourney[]>(`${journey()} WHERE j.journey_id = $1 AND ${NEWEST}`, [journeyId]);

@@ -19,7 +19,7 @@ export class NotifiedService {
 
   /**
    * `nothing-to-tell` 409 while no decision is complete; never before the last signature. The database sets the last day to object
-   * (`promise_days_to_object`): a date in the past takes two working days off at most, and brings no day forward that was given.
+   * (`stamp_objection_deadline`): a date in the past takes two working days off at most, and brings no day forward that was given.
    */
   notify(caller: Caller, caseRef: string, revision: number, dto: NotifiedDto): Promise<NotifiedAnswerDto> {
     // That it was not understood starts nothing, and is always taken.

@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 /** Whether such a look at that person, or at anybody, failed, and no new paper has answered it. */
 export async function awaitsPaper(tx: Tx, returnId: string, kind: string, personRef: string | null): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
-    `SELECT FROM recheck x WHERE x.return_id = $1 AND x.kind = $2 AND coalesce(x.person_ref = $3, true) AND x.recheck_id = ANY (looks_awaiting_paper($1)) LIMIT 1`,
+    `SELECT FROM recheck x WHERE x.return_id = $1 AND x.kind = $2 AND coalesce(x.person_ref = $3, true) AND x.recheck_id = ANY (failed_checks_awaiting_evidence($1)) LIMIT 1`,
     [returnId, kind, personRef],
   );
   return rows.length > 0;

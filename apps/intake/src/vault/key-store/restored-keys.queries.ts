@@ -23,7 +23,7 @@ export function erasedParts(tx: Tx, after: string | undefined, limit: number): P
 }
 
 export async function noteKeysBack(tx: Tx, parts: readonly ErasedPart[]): Promise<void> {
-  await tx.query('SELECT note_keys_back($1)', [parts.map(({ erasureId }) => erasureId)]);
+  await tx.query('SELECT record_restored_keys($1)', [parts.map(({ erasureId }) => erasureId)]);
 }
 
 /** False where something is sealed with the key, or somebody works on the case just now. */

@@ -1,5 +1,5 @@
 CREATE TRIGGER arrival_no_teller_of_erased BEFORE INSERT OR UPDATE OF recorded_for ON arrival FOR EACH ROW
-  WHEN (new.recorded_for IS NOT NULL) EXECUTE FUNCTION forget_teller();
+  WHEN (new.recorded_for IS NOT NULL) EXECUTE FUNCTION omit_reporter_of_erased();
 
 ALTER TABLE arrival ENABLE ROW LEVEL SECURITY;
 CREATE POLICY arrival_own ON arrival FOR SELECT

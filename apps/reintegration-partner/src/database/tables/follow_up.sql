@@ -1,5 +1,5 @@
 CREATE TRIGGER follow_up_no_teller_of_erased BEFORE INSERT OR UPDATE OF recorded_for ON follow_up FOR EACH ROW
-  WHEN (new.recorded_for IS NOT NULL) EXECUTE FUNCTION forget_teller();
+  WHEN (new.recorded_for IS NOT NULL) EXECUTE FUNCTION omit_reporter_of_erased();
 
 ALTER TABLE follow_up ENABLE ROW LEVEL SECURITY;
 CREATE POLICY follow_up_made ON follow_up FOR UPDATE

@@ -1,9 +1,9 @@
 CREATE TRIGGER directory_change AFTER INSERT OR DELETE OR UPDATE ON partner_place FOR EACH ROW EXECUTE FUNCTION note_directory_change();
 CREATE TRIGGER directory_changed AFTER INSERT OR DELETE OR UPDATE ON partner_place FOR EACH STATEMENT
   EXECUTE FUNCTION raise_directory_version();
-CREATE TRIGGER partner_place_left_by_two BEFORE UPDATE ON partner_place FOR EACH ROW EXECUTE FUNCTION refuse_leaving_alone();
+CREATE TRIGGER partner_place_left_by_two BEFORE UPDATE ON partner_place FOR EACH ROW EXECUTE FUNCTION refuse_unconfirmed_district_removal();
 CREATE TRIGGER partner_place_settled_by_two BEFORE INSERT OR UPDATE ON partner_place FOR EACH ROW WHEN (new.premises <> '{}'::text[])
-  EXECUTE FUNCTION refuse_settling_alone();
+  EXECUTE FUNCTION refuse_unconfirmed_first_districts();
 CREATE TRIGGER partner_place_site BEFORE UPDATE ON partner_place FOR EACH ROW EXECUTE FUNCTION renew_site();
 
 ALTER TABLE partner_place ENABLE ROW LEVEL SECURITY;

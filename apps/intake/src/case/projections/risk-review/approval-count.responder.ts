@@ -5,7 +5,7 @@ import type { ApprovalCountAnswer } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 
 /**
- * Tells country-risk how many approvals a change would suspend. `settle_approvals` suspends a valid approval whenever a review brings
+ * Tells country-risk how many approvals a change would suspend. `reevaluate_approvals` suspends a valid approval whenever a review brings
  * another outcome digest, better or worse, unless the person has departed. Those are the returns in the state `approved`.
  */
 @Controller()

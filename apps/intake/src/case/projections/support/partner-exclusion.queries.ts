@@ -39,7 +39,7 @@ export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: D
        JOIN planned_return p USING (case_ref) WHERE h.return_id = p.return_id`,
     [outs.map(({ caseRef }) => caseRef), outs.map((out) => out.at), at],
   );
-  await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
+  await tx.query('SELECT hold_for_partner_evidence($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
 }
 
 /** As `putOut`, where no message has told of one of these partners, or none since `lastOutAt`. Answers with the case unless nothing was left to do. */

@@ -9,7 +9,7 @@ const HOLD = `
   WITH said AS (
     SELECT p.return_id, a.version, a.confirmed, a.at, gone.act_id, (a.at >= gone.departed_at) IS TRUE AS had_left
       FROM jsonb_to_recordset($3::jsonb) AS a ("caseRef" uuid, version int, confirmed boolean, at timestamptz)
-      JOIN planned_return p ON p.case_ref = a."caseRef" CROSS JOIN live_departure(p.return_id) gone)
+      JOIN planned_return p ON p.case_ref = a."caseRef" CROSS JOIN active_departure(p.return_id) gone)
   SELECT hold_for_related(return_id) AS "returnId" FROM planned_return WHERE case_ref = $1
   UNION SELECT hold_for_danger(p.return_id, d.version)
     FROM jsonb_to_recordset($2::jsonb) AS d ("caseRef" uuid, version int) JOIN planned_return p ON p.case_ref = d."caseRef"

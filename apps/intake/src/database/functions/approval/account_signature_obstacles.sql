@@ -34,7 +34,7 @@ BEGIN
   four_eyes := r.review_id IS NULL
   OR r.child
   OR r.overall_level IN ('high', 'critical')
-  OR public.has_lift(of_return, of_revision)
+  OR public.has_waiver(of_return, of_revision)
   OR public.is_refused_before(of_return, of_revision);
   IF four_eyes
     AND (

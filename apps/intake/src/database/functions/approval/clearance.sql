@@ -71,13 +71,13 @@ BEGIN
   END IF;
 
   IF EXISTS (
-    SELECT FROM public.taken_over(of_return) t
+    SELECT FROM public.reassigned_services(of_return) t
       JOIN (
         VALUES ('EV-02', '{SV-18}'::text[]),
           ('EV-20', '{SV-12,SV-13}'), ('EV-22', '{SV-01}'), ('EV-23', '{SV-06,SV-07,SV-10}')
       ) k (kind, services)
         ON t.service = ANY (k.services)
-    WHERE v.evidence_ends ? k.kind AND NOT k.kind = ANY (public.agreed_since(of_return, t.since))
+    WHERE v.evidence_ends ? k.kind AND NOT k.kind = ANY (public.evidence_kinds_renewed_since(of_return, t.since))
   ) THEN
     obstacles := obstacles || 'G-09'::text;
   END IF;
@@ -87,10 +87,10 @@ BEGIN
   IF public.is_admission_disproved(of_return) THEN
     obstacles := obstacles || '{G-09,admission-anew}'::text[];
   END IF;
-  IF public.has_failed_look(of_return) THEN
+  IF public.has_failed_check(of_return) THEN
     obstacles := obstacles || '{G-11,look-failed}'::text[];
   END IF;
-  IF EXISTS (SELECT FROM public.objection o WHERE o.return_id = of_return AND public.objection_stands(o)) THEN
+  IF EXISTS (SELECT FROM public.objection o WHERE o.return_id = of_return AND public.is_objection_active(o)) THEN
     obstacles := obstacles || 'G-07'::text;
   END IF;
   IF

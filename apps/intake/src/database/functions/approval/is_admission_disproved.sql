@@ -19,7 +19,7 @@ BEGIN
         UNION
         SELECT x.return_id FROM public.earlier_file x WHERE x.earlier_id = of_return
       ) f (file_id)
-      CROSS JOIN LATERAL public.unanswered_refusals(of_return, f.file_id) r,
+      CROSS JOIN LATERAL public.unanswered_entry_refusals(of_return, f.file_id) r,
       public.planned_return p
       JOIN public.return_revision v USING (return_id, revision)
     WHERE p.return_id = of_return AND coalesce(r.country = v.destination_country, true)

@@ -9,6 +9,6 @@ BEGIN
       JOIN public.planned_return p ON p.return_id = x.return_id AND p.revision = public.refused_through(x.return_id, x.revision)
     WHERE x.return_id = of_return AND x.outcome = 'refuse' AND NOT public.is_retracted(of_return, x.act_id)
   )
-  OR (public.live_departure(of_return)).departure_id IS NOT NULL;
+  OR (public.active_departure(of_return)).departure_id IS NOT NULL;
 END $$;
 REVOKE ALL ON FUNCTION is_ended FROM PUBLIC;

@@ -14,8 +14,8 @@ BEGIN
       AND d.revision = of_revision
       AND d.attempt = of_attempt
       AND d.step = 'first'
-      AND public.eyes_of(of_return, d.decided_by) && (
-        public.barred_before(of_return, d.act_id) || public.other_sides(of_return, of_revision, of_attempt, d.step)
+      AND public.signatory_accounts(of_return, d.decided_by) && (
+        public.barred_before_signature(of_return, d.act_id) || public.conflicting_accounts(of_return, of_revision, of_attempt, d.step)
       )
   );
 END $$;

@@ -23,7 +23,7 @@ BEGIN
       o.rank = 2
       AND own_wish
       AND (r.safeguards -> 'met' ? 'SG-23') IS TRUE
-      AND public.is_validly_lifted(of_return, p.revision, o.code)
+      AND public.is_validly_waived(of_return, p.revision, o.code)
     );
 END $$;
 REVOKE ALL ON FUNCTION open_safeguards FROM PUBLIC;

@@ -109,7 +109,7 @@ BEGIN
         obstacles := obstacles || 'not-carried'::text;
       END IF;
       IF before.outcome_digest <> NEW.outcome_digest
-        AND (p.revision = before.revision OR public.is_worse(before.review_id, r.review_id))
+        AND (p.revision = before.revision OR public.is_review_worse(before.review_id, r.review_id))
       THEN
         obstacles := obstacles || 'outcome-changed'::text;
       END IF;
@@ -147,7 +147,7 @@ BEGIN
         (
           r.child
           OR r.overall_level IN ('high', 'critical')
-          OR public.has_lift(NEW.return_id, p.revision)
+          OR public.has_waiver(NEW.return_id, p.revision)
           OR public.is_refused_before(NEW.return_id, p.revision)
         )
         AND NEW.confirmed_role <> 'senior-officer'
@@ -173,7 +173,7 @@ BEGIN
   END IF;
   IF NEW.kind <> 'carried'
     AND EXISTS (
-      SELECT FROM public.taken_over(NEW.return_id) t
+      SELECT FROM public.reassigned_services(NEW.return_id) t
       WHERE t.service = ANY ('{SV-03,SV-04,SV-12}')
         AND t.since > (
           SELECT min(d.decided_at)

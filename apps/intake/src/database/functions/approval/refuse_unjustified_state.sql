@@ -36,7 +36,7 @@ BEGIN
     AND public.clearance(NEW.return_id, public.guard_now()) = '{}'
     AND NOT public.is_ended(NEW.return_id);
   ELSE
-    d := public.live_departure(NEW.return_id);
+    d := public.active_departure(NEW.return_id);
     justified := TG_OP = 'UPDATE'
     AND CASE NEW.state
       WHEN 'departed' THEN NOT d.outside

@@ -30,8 +30,8 @@ BEGIN
       AND d.attempt = of_attempt
       AND d.outcome = 'approve'
       AND NOT public.is_retracted(of_return, d.act_id)
-      AND public.eyes_of(of_return, d.decided_by, signed_at) && (
-        public.barred_before(of_return, d.act_id) || public.other_sides(of_return, of_revision, of_attempt, d.step)
+      AND public.signatory_accounts(of_return, d.decided_by, signed_at) && (
+        public.barred_before_signature(of_return, d.act_id) || public.conflicting_accounts(of_return, of_revision, of_attempt, d.step)
       )
   ) THEN
     obstacles := obstacles || '{G-01,separation-of-duties}'::text[];

@@ -37,8 +37,8 @@ BEGIN
           x.service,
           CASE
             WHEN public.choice_holds(x.return_id, x.revision)
-            AND public.is_hers_to_decline(x.return_id, x.service)
-            AND public.is_free_since(x.return_id, x.revision, x.chosen_at) THEN x.choice
+            AND public.may_decline_service(x.return_id, x.service)
+            AND public.was_freely_chosen(x.return_id, x.revision, x.chosen_at) THEN x.choice
           END AS choice
         FROM public.service_choice x
         WHERE x.return_id = of_return AND (x.choice <> 'declined-after-counselling' OR NOT public.is_retracted(of_return, x.act_id))

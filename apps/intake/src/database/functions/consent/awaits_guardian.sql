@@ -12,7 +12,7 @@ BEGIN
     SELECT CASE
       WHEN y.whose = 'guardian'
       AND public.is_guardian_removed_since(of_person, y.at) THEN of_code <> 'CN-02'
-      OR (public.live_departure(y.return_id)).departed_at IS NULL
+      OR (public.active_departure(y.return_id)).departed_at IS NULL
     END
     FROM (
       SELECT k.return_id, k.at, t.whose
@@ -25,7 +25,7 @@ BEGIN
   ) THEN
     RETURN true;
   END IF;
-  SELECT (public.live_departure(n.return_id)).departed_at
+  SELECT (public.active_departure(n.return_id)).departed_at
   INTO left_at
   FROM public.person n
     JOIN public.planned_return p USING (return_id)

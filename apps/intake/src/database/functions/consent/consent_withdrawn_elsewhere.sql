@@ -9,18 +9,18 @@ BEGIN
         CASE
           WHEN NOT EXISTS (
             SELECT FROM public.consent k
-            WHERE k.return_id = f.file_id AND k.code = 'CN-01' AND NOT k.given AND public.travels_along(k.person_ref)
+            WHERE k.return_id = f.file_id AND k.code = 'CN-01' AND NOT k.given AND public.is_accompanying(k.person_ref)
           )
           OR EXISTS (
             SELECT FROM public.consent k
-            WHERE k.return_id = f.file_id AND k.code = 'CN-01' AND NOT k.given AND NOT public.travels_along(k.person_ref)
+            WHERE k.return_id = f.file_id AND k.code = 'CN-01' AND NOT k.given AND NOT public.is_accompanying(k.person_ref)
           )
           OR EXISTS (
             SELECT FROM public.recheck c
             WHERE c.return_id = f.file_id
               AND c.kind = 'consent'
               AND c.outcome = 'fails'
-              AND NOT public.travels_along(c.person_ref)
+              AND NOT public.is_accompanying(c.person_ref)
               AND NOT public.is_retracted(f.file_id, c.act_id)
           )
           OR EXISTS (SELECT FROM public.return_revision v WHERE v.return_id = f.file_id AND v.facts ->> 'consentStatus' = 'withdrawn')
@@ -30,7 +30,7 @@ BEGIN
             WHERE e.return_id = f.file_id
               AND e.kind = 'EV-12'
               AND e.outcome = 'adverse'
-              AND NOT public.travels_along(named.person_ref)
+              AND NOT public.is_accompanying(named.person_ref)
               AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = f.file_id AND x.evidence_id = e.evidence_id)
           ) THEN public.consent_withdrawn_within(f.file_id)
         END,
@@ -49,7 +49,7 @@ BEGIN
         )
       )
     )
-    FROM public.own_files_of(of_return, of_person) f
+    FROM public.principal_cases_of(of_return, of_person) f
   );
 END $$;
 REVOKE ALL ON FUNCTION consent_withdrawn_elsewhere FROM PUBLIC;

@@ -5,9 +5,9 @@ BEGIN
   RETURN public.is_consent_missing_within(of_return)
   OR EXISTS (
     SELECT FROM (
-      SELECT * FROM public.noes_elsewhere(of_return)
+      SELECT * FROM public.linked_consent_withdrawals(of_return)
       UNION ALL
-      SELECT * FROM public.refusals_elsewhere(of_return)
+      SELECT * FROM public.linked_consent_refusals(of_return)
     ) n
     WHERE NOT EXISTS (
       SELECT FROM public.evidence e
@@ -19,7 +19,7 @@ BEGIN
         AND e.valid_from > (said_no AT TIME ZONE 'UTC')::date
         AND public.filed_at(e) > said_no
         AND CASE
-          WHEN coalesce(e.persons, '{}') = '{}' THEN NOT public.travels_along(n.person_ref)
+          WHEN coalesce(e.persons, '{}') = '{}' THEN NOT public.is_accompanying(n.person_ref)
           AND coalesce(n.person_ref = ANY (public.persons_concerned(e)), true)
           ELSE n.person_ref = ANY (e.persons)
         END

@@ -5,7 +5,7 @@ BEGIN
   RETURN EXISTS (
     WITH
       paper AS (
-        SELECT public.filed_at(e), public.said_by(e), e.outcome, e.valid_from, coalesce(e.persons, '{}') AS persons
+        SELECT public.filed_at(e), public.latest_statement_time(e), e.outcome, e.valid_from, coalesce(e.persons, '{}') AS persons
         FROM public.evidence e
         WHERE e.return_id = of_return
           AND e.kind = 'EV-12'
@@ -38,7 +38,7 @@ BEGIN
           AND n.role = 'principal'
           AND v.facts ->> 'consentStatus' IN ('refused', 'withdrawn')
         UNION ALL
-        SELECT named.person_ref, p.said_by
+        SELECT named.person_ref, p.latest_statement_time
         FROM paper p
           LEFT JOIN LATERAL unnest(p.persons) named (person_ref) ON true
         WHERE p.outcome = 'adverse'
@@ -53,7 +53,7 @@ BEGIN
           AND p.valid_from > (r.at AT TIME ZONE 'UTC')::date
           AND p.filed_at > r.at
           AND (
-            (p.persons = '{}' AND NOT public.travels_along(coalesce(r.person_ref, n.person_ref)))
+            (p.persons = '{}' AND NOT public.is_accompanying(coalesce(r.person_ref, n.person_ref)))
             OR coalesce(r.person_ref, n.person_ref) = ANY (p.persons)
           )
       )

@@ -8,7 +8,7 @@ BEGIN
       JOIN public.journey j USING (journey_id, version)
     WHERE r.return_id = of_return
       AND NOT j.cancelled
-      AND j.version = public.newest_version(j.journey_id)
+      AND j.version = public.newest_journey_version(j.journey_id)
       AND NOT EXISTS (
         SELECT FROM public.act t
         WHERE t.return_id = of_return

@@ -2,7 +2,7 @@
 CREATE FUNCTION cleared_review(of_return uuid) RETURNS risk_review
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-  d CONSTANT public.departure := public.live_departure(of_return);
+  d CONSTANT public.departure := public.active_departure(of_return);
 BEGIN
   RETURN (
     SELECT r

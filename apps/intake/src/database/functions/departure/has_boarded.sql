@@ -2,7 +2,7 @@
 CREATE FUNCTION has_boarded(of_return uuid, of_journey uuid) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-  d public.departure := public.live_departure(of_return);
+  d public.departure := public.active_departure(of_return);
 BEGIN
   RETURN EXISTS (
     SELECT FROM (SELECT * FROM public.journey WHERE journey_id = of_journey ORDER BY version DESC LIMIT 1) j

@@ -9,7 +9,8 @@ BEGIN
     RETURN false;
   END IF;
   RETURN public.is_parent_named_since(of_return, since)
-  OR EXISTS (SELECT FROM unnest(public.family_of(of_return)) other WHERE public.is_let_go_afterwards(of_return, other, departed_at))
+  OR EXISTS (SELECT FROM unnest(public.family_of(of_return)) other WHERE public.was_relative_released_afterwards(of_return, other,
+    departed_at))
   OR EXISTS (
     SELECT FROM public.support_confirmation c
     WHERE c.return_id = of_return
@@ -29,7 +30,8 @@ BEGIN
         OR EXISTS (SELECT FROM public.evidence e WHERE e.return_id = of_return AND e.act_id = a.act_id AND e.kind = 'EV-12')
         OR EXISTS (
           SELECT FROM public.consent c
-          WHERE c.return_id = of_return AND c.act_id = a.act_id AND c.code = 'CN-02' AND c.given AND NOT public.travels_along(c.person_ref)
+          WHERE c.return_id = of_return AND c.act_id = a.act_id AND c.code = 'CN-02' AND c.given
+            AND NOT public.is_accompanying(c.person_ref)
         )
       )
   );

@@ -27,14 +27,14 @@ BEGIN
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
     WHERE p.return_id = of_return
       AND NOT public.has_left_family(other.return_id)
-      AND (public.live_departure(other.return_id)).departure_id IS NULL
+      AND (public.active_departure(other.return_id)).departure_id IS NULL
       AND NOT EXISTS (
         SELECT FROM public.journey_return r
         WHERE r.journey_id = j.journey_id
           AND r.version = j.version
           AND r.return_id = other.return_id
           AND public.may_board(other.return_id, j, departed_at)
-          AND public.hour_obstacles(other.return_id, j.journey_id) = '{}'
+          AND public.arrival_obstacles(other.return_id, j.journey_id) = '{}'
       )
       AND NOT public.was_separated_from(of_return, other.return_id, departed_at)
   ) THEN
@@ -55,7 +55,7 @@ BEGIN
               AND NOT public.leaves_child_unassessed(other.return_id, of_return, j, departed_at)
             )
             AND public.may_board(other.return_id, j, departed_at)
-            AND public.hour_obstacles(other.return_id, j.journey_id) = '{}'
+            AND public.arrival_obstacles(other.return_id, j.journey_id) = '{}'
             AND EXISTS (
               SELECT FROM public.journey_return r
               WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id

@@ -13,7 +13,7 @@ BEGIN
   AND cardinality(public.journeys_at(of_return, 'infinity')) < 2
   AND NOT public.is_cleared_afterwards(of_return, departed_at)
   AND public.passenger_obstacles(of_return, j, departed_at) = '{}'
-  AND public.names_everybody(of_return)
+  AND public.are_all_identified(of_return)
   AND NOT public.leaves_child_of_former_family(of_return)
   AND (
     SELECT public.signature_obstacles(of_return, a.decision_revision, a.attempt) = '{}'

@@ -46,7 +46,7 @@ BEGIN
       (
         SELECT 'papers-and-plan'
         UNION
-        SELECT 'fitness' WHERE public.is_fit_for_one_journey(of_return)
+        SELECT 'fitness' WHERE public.needs_fitness_check_per_journey(of_return)
         UNION
         SELECT 'escort-to-arrival-point'
         FROM public.support_confirmation s
@@ -64,7 +64,7 @@ BEGIN
   ) THEN
     obstacles := obstacles || 'G-11'::text;
   END IF;
-  IF public.is_unnamed_to_partner(of_return) THEN
+  IF public.lacks_consent_to_inform_partner(of_return) THEN
     obstacles := obstacles || 'not-named-to-partner'::text;
   END IF;
   RETURN obstacles;

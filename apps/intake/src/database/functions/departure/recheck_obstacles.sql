@@ -47,7 +47,8 @@ BEGIN
             SELECT c.outcome = 'holds'
               AND c.checked_at > coalesce(public.reconfirmed_at(of_return), '-infinity')
               AND c.checked_at >= departed_at - interval '72 hours'
-              AND (k.kind NOT IN ('papers-and-plan', 'escort-to-arrival-point') OR NOT public.is_planned_since(of_return, c.checked_at))
+              AND (k.kind NOT IN ('papers-and-plan', 'escort-to-arrival-point')
+                OR NOT public.is_travel_replanned_since(of_return, c.checked_at))
               AND c.checked_at > coalesce(
                 (
                   SELECT max(greatest(e.at, d.departed_at))
@@ -72,7 +73,7 @@ BEGIN
   ) THEN
     RETURN '{G-11}';
   END IF;
-  IF public.looks_awaiting_paper(of_return) <> '{}' THEN
+  IF public.failed_checks_awaiting_evidence(of_return) <> '{}' THEN
     RETURN '{G-11}';
   END IF;
   RETURN '{}';

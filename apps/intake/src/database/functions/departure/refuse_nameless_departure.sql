@@ -2,7 +2,7 @@
 CREATE FUNCTION refuse_nameless_departure() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
-  IF NOT public.names_everybody(NEW.return_id) THEN
+  IF NOT public.are_all_identified(NEW.return_id) THEN
     RAISE EXCEPTION 'The departure is not cleared: not-identified' USING ERRCODE = 'check_violation', CONSTRAINT = 'departure_cleared';
   END IF;
   RETURN NEW;

@@ -62,7 +62,7 @@ BEGIN
         SELECT coalesce(j.region, j.countries[cardinality(j.countries)]), true WHERE v.destination_region IS NULL
       ) s (code, is_end)
     WHERE NOT j.cancelled
-      AND j.version = public.newest_version(j.journey_id)
+      AND j.version = public.newest_journey_version(j.journey_id)
       AND s.code IS DISTINCT FROM v.destination_region
       AND NOT EXISTS (
         SELECT FROM plan

@@ -5,8 +5,8 @@ BEGIN
   RETURN NOT EXISTS (
     SELECT FROM public.planned_return p
       JOIN public.return_revision v ON v.return_id = p.return_id AND v.revision IN (finding.revision, p.revision)
-      CROSS JOIN LATERAL public.place_at(p.return_id, v.revision) led
-      CROSS JOIN LATERAL public.place_at(p.return_id, paper.revision) made
+      CROSS JOIN LATERAL public.destination_at(p.return_id, v.revision) led
+      CROSS JOIN LATERAL public.destination_at(p.return_id, paper.revision) made
     WHERE p.return_id = paper.return_id
       AND (
         paper.kind IN (

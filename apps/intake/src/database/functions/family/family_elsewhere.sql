@@ -6,7 +6,7 @@ BEGIN
   SELECT
     bool_or(
       NOT public.has_left_family(o.return_id)
-      AND (public.live_departure(o.return_id)).departure_id IS NULL
+      AND (public.active_departure(o.return_id)).departure_id IS NULL
       AND NOT public.is_separated_from(of_return, o.return_id)
     ) IS TRUE,
     bool_or(public.has_child_here(o.return_id)) IS TRUE,

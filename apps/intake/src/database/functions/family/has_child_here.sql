@@ -6,7 +6,7 @@ DECLARE
     SELECT c.reason FROM public.closing c WHERE c.return_id = of_return AND NOT public.is_retracted(of_return, c.act_id)
   );
 BEGIN
-  IF (public.live_departure(of_return)).departure_id IS NOT NULL OR public.is_replaced_file(of_return) THEN
+  IF (public.active_departure(of_return)).departure_id IS NOT NULL OR public.is_replaced_case(of_return) THEN
     RETURN false;
   END IF;
   IF public.has_left_family(of_return) AND 'transferred' <> ALL (closed_for) THEN

@@ -14,7 +14,7 @@ BEGIN
   IF closed_for IS NULL THEN
     RETURN false;
   END IF;
-  RETURN closed_for NOT IN ('refusal-final', 'withdrawn', 'death') OR public.is_replaced_file(of_return);
+  RETURN closed_for NOT IN ('refusal-final', 'withdrawn', 'death') OR public.is_replaced_case(of_return);
 END $$;
 REVOKE ALL ON FUNCTION has_left_family FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION has_left_family TO intake_acts;

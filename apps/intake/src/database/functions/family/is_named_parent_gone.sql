@@ -12,7 +12,7 @@ BEGIN
       AND p.state NOT IN ('closed', 'withdrawn', 'refused')
       AND public.is_reviewed_as_adult(p.return_id)
       AND (
-        (public.live_departure(p.return_id)).departure_id IS NULL
+        (public.active_departure(p.return_id)).departure_id IS NULL
         OR EXISTS (
           SELECT FROM public.journey_return r
           WHERE r.return_id = of_return

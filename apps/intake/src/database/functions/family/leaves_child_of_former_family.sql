@@ -4,7 +4,7 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cac
 DECLARE
   former CONSTANT uuid[] := (SELECT array_remove(p.former_parties, p.party_id) FROM public.planned_return p WHERE p.return_id = of_return);
 BEGIN
-  IF public.leaves_child_of_another_file(of_return) THEN
+  IF public.leaves_child_of_linked_case(of_return) THEN
     RETURN true;
   END IF;
   IF former IS NULL THEN

@@ -11,7 +11,7 @@ BEGIN
       AND (public.current_review(of_return)).safeguards -> 'na' ? 'SG-27'
       AND (public.is_reviewed_as_adult(of_return) OR public.has_adult_along(of_return))
       AND public.has_child_here(other.return_id)
-      AND (NOT public.is_cleared_for(other, j, departed_at) OR public.waits_for_family(other.return_id, of_return, j, departed_at))
+      AND (NOT public.is_cleared_for_journey(other, j, departed_at) OR public.waits_for_family(other.return_id, of_return, j, departed_at))
   );
 END $$;
 REVOKE ALL ON FUNCTION leaves_child_unassessed FROM PUBLIC;

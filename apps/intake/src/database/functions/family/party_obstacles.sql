@@ -8,7 +8,7 @@ BEGIN
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
     WHERE p.return_id = of_return
       AND NOT public.has_left_family(other.return_id)
-      AND (public.live_departure(other.return_id)).departure_id IS NULL
+      AND (public.active_departure(other.return_id)).departure_id IS NULL
       AND NOT (other.state = 'approved' AND public.clearance(other.return_id, at) = '{}')
       AND NOT public.was_separated_from(of_return, other.return_id, departed_at)
   ) THEN

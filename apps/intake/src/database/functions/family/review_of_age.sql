@@ -10,7 +10,7 @@ BEGIN
   IF present.safeguards -> 'na' ? 'SG-31' THEN
     RETURN present;
   END IF;
-  left_at := (public.live_departure(of_return)).revision;
+  left_at := (public.active_departure(of_return)).revision;
   IF left_at IS NULL OR public.is_disputed_since(of_return, left_at, '{EV-21,EV-28}') THEN
     RETURN present;
   END IF;

@@ -13,7 +13,7 @@ BEGIN
     EXCEPT
     SELECT s.here
     FROM public.shared_persons(of_return) s
-    WHERE (s.file_id = ANY (along) OR (public.live_departure(s.file_id)).departed_at > since) AND public.is_one_person(s.here, s.there)
+    WHERE (s.file_id = ANY (along) OR (public.active_departure(s.file_id)).departed_at > since) AND public.is_one_person(s.here, s.there)
   );
 END $$;
 REVOKE ALL ON FUNCTION stays_behind FROM PUBLIC;

@@ -12,8 +12,8 @@ BEGIN
   WHERE p.return_id = of_return LOOP
     CONTINUE WHEN
       NOT public.may_be_child_of(child.return_id, of_return)
-      OR (public.live_departure(child.return_id)).departure_id IS NOT NULL;
-    IF NOT public.is_cleared_for(child, j, departed_at) OR public.waits_for_family(child.return_id, of_return, j, departed_at) THEN
+      OR (public.active_departure(child.return_id)).departure_id IS NOT NULL;
+    IF NOT public.is_cleared_for_journey(child, j, departed_at) OR public.waits_for_family(child.return_id, of_return, j, departed_at) THEN
       RETURN true;
     END IF;
   END LOOP;

@@ -9,7 +9,7 @@ BEGIN
       FROM public.closing c
       WHERE c.return_id = of_return AND NOT public.is_retracted(of_return, c.act_id)
     )
-    AND (public.live_departure(of_return)).departed_at > public.guard_now() - interval '13 months'
+    AND (public.active_departure(of_return)).departed_at > public.guard_now() - interval '13 months'
     AND NOT EXISTS (SELECT FROM public.erasure e WHERE e.return_id = of_return AND e.part = 'file')
     AND EXISTS (
       SELECT FROM public.person n

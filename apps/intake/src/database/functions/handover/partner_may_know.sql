@@ -12,7 +12,7 @@ BEGIN
       AND n.left_at IS NULL
       AND v.facts ->> 'shareWithPartner' = 'yes'
       AND NOT public.is_refused_elsewhere(of_return, n.person_ref, 'CN-02')
-      AND public.no_since_yes_at(n.person_ref, 'CN-02') IS NULL
+      AND public.sharing_withdrawn_by_fact_at(n.person_ref, 'CN-02') IS NULL
       AND NOT public.awaits_guardian(n.person_ref, 'CN-02')
       AND coalesce(
         (
@@ -57,7 +57,7 @@ BEGIN
                 AND gone.left_at IS NOT NULL
                 AND gone.added_at < n.added_at
                 AND said.code = 'CN-02'
-                AND NOT public.consent_stands(of_return, gone.person_ref, 'CN-02')
+                AND NOT public.is_consent_valid(of_return, gone.person_ref, 'CN-02')
             )
           )
         )

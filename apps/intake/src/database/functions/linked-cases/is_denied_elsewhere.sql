@@ -4,12 +4,12 @@ LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_g
 BEGIN
   RETURN EXISTS (
     SELECT FROM public.planned_return own
-      CROSS JOIN public.goes_along_on(of_return) f
+      CROSS JOIN public.accompanying_cases(of_return) f
       JOIN public.planned_return p ON p.return_id = f.file_id
     WHERE own.return_id = of_return AND own.state IN ('withdrawn', 'closed') AND p.organisation = own.organisation
   )
   OR EXISTS (
-    SELECT FROM public.own_files(of_return) f
+    SELECT FROM public.principal_cases(of_return) f
       JOIN public.planned_return p ON p.return_id = f.file_id
       JOIN public.return_revision v USING (return_id, revision)
     WHERE v.facts ->> fact NOT IN (value, 'unknown')

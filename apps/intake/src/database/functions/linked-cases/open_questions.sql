@@ -37,7 +37,7 @@ BEGIN
       AND (
         public.is_denied_elsewhere(of_return, again.fact, 'yes')
         OR EXISTS (
-          SELECT FROM public.own_files(of_return) f
+          SELECT FROM public.principal_cases(of_return) f
             JOIN public.planned_return o ON o.return_id = f.file_id
           WHERE o.organisation = p.organisation
         )
@@ -92,7 +92,7 @@ BEGIN
         )
     WHERE p.return_id = of_return
     UNION
-    SELECT unnest(public.looks_at_taken_off(of_return))
+    SELECT unnest(public.failed_checks_of_removed_persons(of_return))
     UNION
     SELECT unnest(public.harm_reported(of_return))
     UNION
@@ -102,18 +102,18 @@ BEGIN
     WHERE r.return_id = of_return
       AND r.outcome = 'answered'
       AND p.state IN ('withdrawn', 'closed')
-      AND (public.live_departure(r.return_id)).departure_id IS NULL
+      AND (public.active_departure(r.return_id)).departure_id IS NULL
     UNION
-    SELECT r.act_id FROM public.unanswered_refusals(of_return, of_return) r
+    SELECT r.act_id FROM public.unanswered_entry_refusals(of_return, of_return) r
     UNION
-    SELECT o.act_id FROM public.objection o WHERE o.return_id = of_return AND public.objection_stands(o)
+    SELECT o.act_id FROM public.objection o WHERE o.return_id = of_return AND public.is_objection_active(o)
     UNION
     SELECT k.act_id
     FROM public.place_of_risk k
     WHERE k.return_id = of_return
       AND k.removed_by IS NULL
       AND EXISTS (
-        SELECT FROM public.own_files(of_return) f
+        SELECT FROM public.principal_cases(of_return) f
           JOIN public.planned_return p ON p.return_id = f.file_id
           JOIN public.return_revision v USING (return_id, revision)
         WHERE k.place_id <> ALL (v.excluded_places)
@@ -129,7 +129,7 @@ BEGIN
     UNION
     SELECT c.act_id
     FROM public.recheck c
-    WHERE c.return_id = of_return AND c.outcome = 'fails' AND c.recheck_id = ANY (public.looks_awaiting_paper(of_return))
+    WHERE c.return_id = of_return AND c.outcome = 'fails' AND c.recheck_id = ANY (public.failed_checks_awaiting_evidence(of_return))
     UNION
     SELECT e.act_id
     FROM public.evidence e
@@ -170,7 +170,7 @@ BEGIN
           AND n.valid_from <= (public.guard_now() AT TIME ZONE 'UTC')::date
           AND (named.safeguard IS NULL OR named.safeguard = ANY (n.safeguards))
           AND public.is_for_place_of(n, e)
-          AND NOT public.is_dated_past(n, e)
+          AND NOT public.is_later_only_by_postdating(n, e)
           AND (public.persons_concerned(n) IS NULL OR w.person = ANY (public.persons_concerned(n)))
           AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = of_return AND x.evidence_id = n.evidence_id)
       )

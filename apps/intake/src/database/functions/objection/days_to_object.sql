@@ -7,7 +7,7 @@ BEGIN
   RETURN CASE
     WHEN NOT r.child
     AND r.overall_level NOT IN ('high', 'critical')
-    AND NOT public.has_lift(of_return, of_revision) THEN 5
+    AND NOT public.has_waiver(of_return, of_revision) THEN 5
     ELSE 10
   END;
 END $$;

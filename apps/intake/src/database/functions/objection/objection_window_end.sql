@@ -26,7 +26,7 @@ BEGIN
     WHERE n.return_id = of_return
       AND n.decision_revision = a.decision_revision
       AND n.attempt = a.attempt
-      AND needed = ANY (public.still_told(n))
+      AND needed = ANY (public.still_notified(n))
       AND n.understood
       AND NOT EXISTS (
         SELECT FROM public.notified u

@@ -9,7 +9,7 @@ BEGIN
         c.return_id = ANY (
           of_return || ARRAY(
             SELECT s.file_id
-            FROM public.files_here(of_return) s
+            FROM public.linked_cases_of_authority(of_return) s
               JOIN public.person n ON n.person_ref = s.there
               JOIN public.planned_return p USING (return_id)
             WHERE n.role = 'principal' AND n.erased_at IS NULL AND (s.as_principals OR p.state IN ('withdrawn', 'closed'))

@@ -31,7 +31,7 @@ BEGIN
     RETURN true;
   END IF;
   IF e.part <> 'reports' THEN
-    RETURN public.erase_sealed_contents(of_erasure, of_commitment, at);
+    RETURN public.erase_encrypted_contents(of_erasure, of_commitment, at);
   END IF;
   DELETE FROM public.evidence_file_key k WHERE k.return_id = e.return_id AND k.is_report;
   UPDATE public.document_call c SET sealed = NULL WHERE c.return_id = e.return_id AND c.is_report AND c.sealed IS NOT NULL;

@@ -16,7 +16,7 @@ BEGIN
     (
       SELECT min(a.at)
       FROM public.arrival_event a
-      WHERE a.return_id = r.return_id AND a.kind = 'confirmed' AND a.at >= (public.live_departure(r.return_id)).departed_at
+      WHERE a.return_id = r.return_id AND a.kind = 'confirmed' AND a.at >= (public.active_departure(r.return_id)).departed_at
     ) <= arrived_before
     AND NOT EXISTS (
       SELECT FROM public.erasure e

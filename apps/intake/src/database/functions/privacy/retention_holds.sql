@@ -5,7 +5,7 @@ DECLARE
   facts jsonb;
   holds text[] := '{}';
 BEGIN
-  IF EXISTS (SELECT FROM public.objection o WHERE o.return_id = of_return AND public.objection_stands(o)) THEN
+  IF EXISTS (SELECT FROM public.objection o WHERE o.return_id = of_return AND public.is_objection_active(o)) THEN
     holds := array_append(holds, 'objection');
   END IF;
   SELECT v.facts
@@ -28,7 +28,7 @@ BEGIN
     SELECT FROM public.arrival_event e
     WHERE e.return_id = of_return
       AND e.received_at > public.guard_now() - interval '12 months'
-      AND (public.tells_of_danger(e.kind, e.detail))
+      AND (public.reports_danger(e.kind, e.detail))
   ) THEN
     holds := array_prepend('danger', holds);
   END IF;
@@ -49,7 +49,7 @@ BEGIN
     WHERE (
       SELECT o.state NOT IN ('draft', 'closed')
         AND (p.state = 'closed' OR p.state IN ('arrived', 'in-follow-up') AND o.state NOT IN ('arrived', 'in-follow-up'))
-        AND (o.organisation = p.organisation OR public.file_outcome(o.return_id) IS NOT NULL)
+        AND (o.organisation = p.organisation OR public.linked_case_outcome(o.return_id) IS NOT NULL)
       FROM public.planned_return p,
         public.planned_return o
       WHERE p.return_id = of_return AND o.return_id = f.return_id

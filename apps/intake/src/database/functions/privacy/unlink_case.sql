@@ -14,7 +14,7 @@ BEGIN
   SELECT j.journey_id, j.version + 1, j.organisation, '\x01'::bytea || sha256(''), 'epoch', 'epoch', true, 'system', public.guard_now()
   FROM public.journey j
   WHERE j.journey_id IN (SELECT r.journey_id FROM public.journey_return r WHERE r.return_id = of_return)
-    AND j.version = public.newest_version(j.journey_id)
+    AND j.version = public.newest_journey_version(j.journey_id)
     AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version)
     AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.return_id <> of_return)
     AND NOT EXISTS (
@@ -54,7 +54,7 @@ BEGIN
     WHERE v.destination_country = own.destination_country
       AND v.window_latest >= date_trunc('month', own.window_latest::timestamp)::date
       AND v.window_latest < (date_trunc('month', own.window_latest::timestamp) + interval '1 month')::date
-      AND public.seen_from_outside(v) = public.seen_from_outside(own)
+      AND public.quasi_identifiers(v) = public.quasi_identifiers(own)
     LIMIT crowd
   ) x;
   IF alike >= crowd THEN
@@ -82,7 +82,7 @@ BEGIN
       FROM jsonb_array_elements(v.persons) p
     )
   WHERE v.return_id = of_return;
-  PERFORM public.follow_refusals(ARRAY[of_return]);
+  PERFORM public.apply_entry_refusals(ARRAY[of_return]);
   UPDATE public.notified SET language = 'und' WHERE return_id = of_return;
   UPDATE public.evidence_request SET language = 'und' WHERE return_id = of_return;
   UPDATE public.consent SET language = NULL WHERE return_id = of_return;

@@ -36,7 +36,7 @@ BEGIN
         ) named (stop_id)
       WHERE p.return_id = ANY (concerned)
         AND p.state <> 'draft'
-        AND (of_act IS NULL OR p.return_id <> ALL (files) AND (public.live_departure(p.return_id)).departure_id IS NULL)
+        AND (of_act IS NULL OR p.return_id <> ALL (files) AND (public.active_departure(p.return_id)).departure_id IS NULL)
         AND NOT EXISTS (SELECT FROM public.stop s WHERE s.stop_id = named.stop_id AND s.return_id = p.return_id)
         AND NOT EXISTS (SELECT FROM public.erasure x WHERE x.return_id = p.return_id AND x.part = 'file')
         AND NOT EXISTS (
@@ -44,7 +44,7 @@ BEGIN
           WHERE e.return_id = p.return_id
             AND e.kind = 'confirmed'
             AND e.detail @> '{"handoverAccepted": true}'
-            AND e.at >= (public.live_departure(p.return_id)).departed_at
+            AND e.at >= (public.active_departure(p.return_id)).departed_at
         )
     ),
     acted AS (

@@ -9,7 +9,7 @@ BEGIN
   FOR other IN SELECT p.return_id FROM public.planned_return p WHERE p.case_ref = ANY (related) LOOP
     RETURN QUERY SELECT public.hold_for_danger(other, max(e.version), NULL, of_only)
       FROM public.arrival_event e
-      WHERE e.return_id = other AND public.tells_of_danger(e.kind, e.detail)
+      WHERE e.return_id = other AND public.reports_danger(e.kind, e.detail)
       HAVING count(*) > 0;
     RETURN QUERY SELECT public.hold_for_whereabouts(other, of_only);
   END LOOP;

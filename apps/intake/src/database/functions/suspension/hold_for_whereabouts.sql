@@ -3,7 +3,7 @@
 CREATE FUNCTION hold_for_whereabouts(of_return uuid, of_only uuid DEFAULT NULL::uuid) RETURNS SETOF uuid
 LANGUAGE plpgsql SECURITY DEFINER ROWS 10 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-  gone CONSTANT public.departure := public.live_departure(of_return);
+  gone CONSTANT public.departure := public.active_departure(of_return);
   expected_at timestamptz;
 BEGIN
   -- The person was met at the destination without a recorded departure.

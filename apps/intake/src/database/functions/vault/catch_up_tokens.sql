@@ -12,7 +12,7 @@ BEGIN
   DELETE FROM public.person_to_index q WHERE q.person_ref = ANY (persons);
   -- Needed even without new tokens: an index rebuilt after a restore has them all, but has linked no cases.
   PERFORM
-    public.hold_for_earlier_files(ARRAY(SELECT DISTINCT i.return_id FROM public.person_identity i WHERE i.person_ref = ANY (persons)));
+    public.link_and_hold_cases(ARRAY(SELECT DISTINCT i.return_id FROM public.person_identity i WHERE i.person_ref = ANY (persons)));
 END $$;
 REVOKE ALL ON FUNCTION catch_up_tokens FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION catch_up_tokens TO intake_worker;

@@ -1,0 +1,16 @@
+-- Whether the caller holds the valid link of an evidence request for this case. The transaction that records the answer may still finish.
+CREATE FUNCTION is_open_to_link(of_return uuid) RETURNS boolean
+LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  RETURN current_setting('app.user_id', true) LIKE 'link|%'
+  AND EXISTS (
+    SELECT FROM public.evidence_request r
+    WHERE r.return_id = of_return
+      AND r.ended_at IS NULL
+      AND r.link_expires_at > public.guard_now()
+      AND (r.answered_at IS NULL OR r.xmin = pg_current_xact_id()::xid)
+      AND 'link|' || r.evidence_request_id = current_setting('app.user_id', true)
+  );
+END $$;
+REVOKE ALL ON FUNCTION is_open_to_link FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION is_open_to_link TO intake_acts;

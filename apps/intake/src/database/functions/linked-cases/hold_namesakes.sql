@@ -1,8 +1,0 @@
--- Links possible identity matches after a refusal, objection, hold or adverse finding.
-CREATE FUNCTION hold_namesakes() RETURNS trigger
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
-BEGIN
-  PERFORM public.hold_for_earlier_files(ARRAY[NEW.return_id]);
-  RETURN NULL;
-END $$;
-REVOKE ALL ON FUNCTION hold_namesakes FROM PUBLIC;

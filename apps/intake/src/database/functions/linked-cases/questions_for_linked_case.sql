@@ -1,0 +1,48 @@
+-- Lists what a case asks of one linked case only: relatives left behind, and a representative or guardian without access to it.
+-- Asking all linked cases would reveal the new case to people removed from the old one.
+CREATE FUNCTION questions_for_linked_case(of_return uuid, going uuid) RETURNS uuid[]
+LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+  is_ended CONSTANT boolean := (SELECT p.state IN ('withdrawn', 'closed') FROM public.planned_return p WHERE p.return_id = of_return);
+  goes_on CONSTANT boolean := (SELECT p.state FROM public.planned_return p WHERE p.return_id = going) IN (
+    'under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended'
+  );
+  together uuid[];
+BEGIN
+  -- Two active cases that share only a number usually belong to relatives.
+  IF NOT goes_on
+    OR NOT (public.active_departure(of_return)).departure_id IS NULL
+    OR NOT EXISTS (
+      SELECT FROM public.person a
+        JOIN public.person_token x USING (return_id, person_ref),
+        public.person b
+        JOIN public.person_token y USING (return_id, person_ref)
+      WHERE a.return_id = of_return AND b.return_id = going AND a.left_at IS NULL AND b.left_at IS NULL AND x.token = y.token
+      GROUP BY a.person_ref, b.person_ref
+      HAVING bool_or(x.identifying) AND (is_ended OR NOT bool_and(x.identifying) OR public.is_one_person(a.person_ref, b.person_ref))
+    )
+  THEN
+    RETURN '{}';
+  END IF;
+  together := ARRAY(
+    SELECT id
+    FROM unnest(public.family_of(of_return)) id
+    WHERE (public.active_departure(id)).departure_id IS NULL AND NOT public.has_left_family(id)
+    UNION
+    SELECT of_return FROM public.person n WHERE n.return_id = of_return AND n.role = 'accompanying' AND n.left_at IS NULL
+  );
+  -- No single action raises the question of who stays behind, so the case's id represents it.
+  RETURN ARRAY(
+    SELECT DISTINCT of_return FROM unnest(together) id WHERE public.stays_behind(id, going)
+    UNION
+    SELECT md5(of_return::text || c.role)::uuid
+    FROM public.case_access c
+    WHERE c.return_id = of_return
+      AND c.role IN ('representative', 'guardian')
+      AND c.ended_at IS NULL
+      AND NOT EXISTS (SELECT FROM public.case_access t WHERE (t.return_id, t.user_id, t.role) = (going, c.user_id, c.role))
+      AND (is_ended OR public.have_one_principal(going, c.return_id))
+      AND (SELECT count(DISTINCT p.organisation) FROM public.planned_return p WHERE p.return_id IN (of_return, going)) = 1
+  );
+END $$;
+REVOKE ALL ON FUNCTION questions_for_linked_case FROM PUBLIC;
