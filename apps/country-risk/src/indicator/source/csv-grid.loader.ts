@@ -69,11 +69,12 @@ function brokenLine(chunk: Uint8Array, charset: string): number {
   return at === -1 ? 0 : at;
 }
 
-/** The delimiter that one of the first lines has most of, outside quotes. */
+/** The delimiter that the first lines have most of, outside quotes. The comma loses a tie, since it may be a decimal mark. */
 function delimiterOf(head: string): string {
   const lines = head.split(/\r?\n/, 20).map((line) => line.replace(/"[^"]*"/g, ''));
-  const most = DELIMITERS.map((delimiter) => Math.max(...lines.map((line) => line.split(delimiter).length)));
-  return DELIMITERS[most.indexOf(Math.max(...most))] ?? ',';
+  const counts = DELIMITERS.map((delimiter) => lines.reduce((sum, line) => sum + line.split(delimiter).length - 1, 0));
+  const most = Math.max(...counts);
+  return most === 0 ? ',' : (DELIMITERS[counts.lastIndexOf(most)] ?? ',');
 }
 
 async function headOf(text: AsyncGenerator<string>): Promise<{ head: string; rest: AsyncGenerator<string> }> {
