@@ -4,6 +4,7 @@ import { until } from '@safeguard/testing';
 import { baselineCase, caseOf, changedByTwo, dayFrom, ready, readyHigh, registered, requestFor } from '../e2e/cases.js';
 import { recordsWithGeneratedDestinations } from '../e2e/ctdc.js';
 import type { Answer, Mesh } from '../e2e/mesh.js';
+import { proposedPublisher } from '../e2e/publishers.js';
 
 /** One of everything that has a screen of its own, under the names by which `screens.ts` asks for it. */
 export type Examples = Readonly<Record<string, string>>;
@@ -103,7 +104,12 @@ async function files(mesh: Mesh): Promise<Examples> {
     read('ana.analyst', '/api/indicator-imports?source=analyst-table', 'text/csv', INDICATORS),
     read('otto.operator', '/api/partners/imports', 'application/octet-stream', JSON.stringify(partners)),
   ]);
-  return { returnsFile: returns.jobId, indicatorsFile: indicators.importId, partnersFile: directory.importId };
+  return {
+    returnsFile: returns.jobId,
+    indicatorsFile: indicators.importId,
+    partnersFile: directory.importId,
+    publisher: await proposedPublisher(mesh),
+  };
 }
 
 /** A stop that is over, with why, of returns to where no example goes. */

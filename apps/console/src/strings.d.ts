@@ -22,6 +22,7 @@ import type oversight from './cases/oversight/strings/en.json';
 import type partner from './partners/partner/strings/en.json';
 import type people from './admin/people/strings/en.json';
 import type protection from './compliance/protection/strings/en.json';
+import type publishers from './countries/publishers/strings/en.json';
 import type record from './compliance/record/strings/en.json';
 import type samples from './cases/samples/strings/en.json';
 import type shortcuts from './shared/shortcuts/strings/en.json';
@@ -58,6 +59,7 @@ interface Catalogues {
   partner: typeof partner;
   people: typeof people;
   protection: typeof protection;
+  publishers: typeof publishers;
   record: typeof record;
   refusals: typeof refusals;
   rules: typeof rules;

@@ -30,9 +30,9 @@ export default function Figures({ destination, conditions }: Props) {
   if (figures.length === 0) return null;
   return (
     <List size="sm" aria-label={t('reviews.indicators')}>
-      {figures.map(({ indicator, level, publisher, referencePeriod }) => (
+      {figures.map(({ indicator, title, level, publisher, referencePeriod }) => (
         <List.Item key={`${indicator} ${referencePeriod}`}>
-          {nameOf(indicator)}: {answerOf(level)} (<bdi>{publisher}</bdi>, <bdi>{referencePeriod}</bdi>)
+          {nameOf(indicator, title)}: {answerOf(level)} (<bdi>{publisher}</bdi>, <bdi>{referencePeriod}</bdi>)
         </List.Item>
       ))}
     </List>

@@ -5,6 +5,8 @@ type Status = Review['safeguards'][number]['status'];
 
 export interface Indicator {
   readonly indicator: string;
+  /** Only of an indicator that analysts added. */
+  readonly title?: string;
   readonly region: string | null;
   readonly value: number | string;
   readonly publisher: string;

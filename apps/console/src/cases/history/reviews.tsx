@@ -43,9 +43,9 @@ function Difference({ earlier, later }: { readonly earlier: Review; readonly lat
   const dimension = (code: string): string =>
     ['individual', 'destination', 'overall'].includes(code) ? t(`levels.${code as 'overall'}`) : titleOf(code);
   /** A region's figure carries its code. */
-  const figure = (code: string): string => {
+  const figure = (code: string, title?: string): string => {
     const [indicator = code, region] = code.split(' ');
-    return indicatorOf(indicator) + (region === undefined ? '' : ` (${regionName(region)})`);
+    return indicatorOf(indicator, title) + (region === undefined ? '' : ` (${regionName(region)})`);
   };
   const read = (value: { value: number | string; publisher: string; referencePeriod: string } | undefined): string =>
     value === undefined
@@ -63,7 +63,9 @@ function Difference({ earlier, later }: { readonly earlier: Review; readonly lat
       />
       <Part
         title={t('reviews.indicators')}
-        items={diff.indicators.map(({ code, before, after }) => `${figure(code)}: ${arrow(read(before), read(after))}`)}
+        items={diff.indicators.map(
+          ({ code, before, after }) => `${figure(code, (after ?? before)?.title)}: ${arrow(read(before), read(after))}`,
+        )}
       />
     </Stack>
   );

@@ -8,5 +8,9 @@ export const ANALYST: Area = {
     { path: '/events', menu: 'menu.events', load: () => import('./events.js') },
     { path: '/imports', menu: 'menu.imports', load: () => import('./imports.js') },
     { path: '/imports/:importId', load: () => import('./import.js') },
+    { path: '/publishers', menu: 'menu.publishers', words: ['publishers'], load: () => import('../publishers/publishers.js') },
+    { path: '/publishers/new', words: ['publishers'], load: () => import('../publishers/new-publisher.js') },
+    { path: '/publishers/:publisherId', words: ['publishers', 'world'], load: () => import('../publishers/publisher.js') },
+    { path: '/publishers/:publisherId/edition', words: ['publishers'], load: () => import('../publishers/new-edition.js') },
   ],
 };

@@ -31,13 +31,13 @@ export function Differences({ differences, all }: { readonly differences: readon
         <Text c="dimmed">{t('differences.none')}</Text>
       ) : (
         <WideTable label={t('menu.imports')} head={[t('event.country'), t('indicator'), t('before'), t('after'), t('period')]}>
-          {differences.slice(0, shown).map(({ country, region, indicator, from, to, older }) => (
+          {differences.slice(0, shown).map(({ country, region, indicator, title, from, to, older }) => (
             <Table.Tr key={`${country} ${region ?? ''} ${indicator}`}>
               <Table.Th scope="row">
                 {format.country(country)}
                 {region !== null && ` (${regionName(region)})`}
               </Table.Th>
-              <Table.Td>{nameOf(indicator)}</Table.Td>
+              <Table.Td>{nameOf(indicator, title)}</Table.Td>
               <Table.Td>{said(from?.value)}</Table.Td>
               <Table.Td>{said(to.value)}</Table.Td>
               <Table.Td>

@@ -1,7 +1,7 @@
-import { Button, Checkbox, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { Anchor, Button, Checkbox, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLocation } from 'wouter';
+import { Link, useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
@@ -53,6 +53,11 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
             data={['', ...sources.map((one) => ({ value: one.source, label: titleOf(one) }))]}
             onChange={({ currentTarget }) => setSource(currentTarget.value)}
           />
+          {chosen === undefined && (
+            <Anchor component={Link} href="/publishers" size="sm" w="fit-content">
+              {t('file.other-publisher')}
+            </Anchor>
+          )}
           {chosen !== undefined && (
             <Text size="sm" c="dimmed" lang="en">
               {[chosen.publisher, chosen.licence, chosen.forms.join(', ')].filter((part) => part !== null).join(' · ')}

@@ -46,11 +46,16 @@ export function Indicators({ label, indicators }: { readonly label: string; read
           <Table.Th scope="row">
             {nameOf(one.indicator, one.title)}
             {one.region !== null && ` (${regionName(one.region)})`}
+            {one.isAdded === true && (
+              <Text size="xs" c="dimmed">
+                {t('added')}
+              </Text>
+            )}
           </Table.Th>
           <Table.Td lang={answerOf(String(one.value)) === one.value ? 'en' : undefined}>
             {typeof one.value === 'number' ? format.number(one.value) : answerOf(one.value)}
             <Text size="xs" c="dimmed">
-              {answerOf(scaleOf(one.unit))}
+              {one.isAdded === true ? one.unit : answerOf(scaleOf(one.unit))}
             </Text>
           </Table.Td>
           <Table.Td>{one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : t(`terms:level.${one.level}`)}</Table.Td>

@@ -1,0 +1,32 @@
+import { Group, Stack, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import type { components } from '../../shared/api/schema.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { LevelBadge } from '../world/level.js';
+
+type Props = Pick<components['schemas']['AddedPublisherView'], 'direction' | 'thresholds'>;
+
+const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
+
+/** The thresholds in words: which values give which level. */
+export function LevelBands({ direction, thresholds: { moderate, high, extreme } }: Props) {
+  const { t } = useTranslation('publishers');
+  const format = useFormat();
+  const bounds = [moderate, high, ...(extreme == null ? [] : [extreme])].map((bound) => format.number(bound));
+  return (
+    <Group component="ul" gap="lg" p={0} m={0} align="flex-start" aria-label={t('thresholds')}>
+      {LEVELS.slice(0, bounds.length + 1).map((level, index) => {
+        const [milder, worse] = [bounds[index - 1], bounds[index]];
+        const [from, to] = direction === 'higher-is-worse' ? [milder, worse] : [worse, milder];
+        return (
+          <Stack component="li" key={level} gap={4}>
+            <LevelBadge level={level} />
+            <Text size="sm">
+              {from === undefined ? t('band.below', { to }) : to === undefined ? t('band.from', { from }) : t('band.between', { from, to })}
+            </Text>
+          </Stack>
+        );
+      })}
+    </Group>
+  );
+}

@@ -1,0 +1,103 @@
+import { Alert, NativeSelect, SimpleGrid, Table as Grid, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useFormat } from '../../shared/ui/format.js';
+import { WideTable } from '../../shared/ui/wide-table.js';
+import { Step } from './step.js';
+import type { Layout, Table } from './uploaded-table.js';
+
+/** Besides the chosen ones: some tables have a thousand columns. */
+const COLUMNS_SHOWN = 6;
+const HEADER_ROWS_OFFERED = 30;
+
+const labelOf = ({ letter, title }: Table['columns'][number]): string => (title === '' ? letter : `${letter} · ${title}`);
+
+/** The first rows, with the chosen columns in bold. */
+function Sample({ table: { columns, sample, layout } }: { readonly table: Table }) {
+  const { t } = useTranslation('publishers');
+  const chosen = [layout.countryColumn, layout.valueColumn, layout.yearColumn, layout.filterColumn];
+  const shown = columns
+    .map((column, index) => ({ ...column, index, isChosen: chosen.includes(column.letter) }))
+    .filter(({ index, isChosen }) => index < COLUMNS_SHOWN || isChosen);
+  return (
+    <WideTable label={t('sample')} head={[t('row'), ...shown.map(labelOf)]}>
+      {sample.map(({ row, cells }) => (
+        <Grid.Tr key={row}>
+          <Grid.Th scope="row" fw={400} c="dimmed">
+            {row}
+          </Grid.Th>
+          {shown.map(({ index, isChosen }) => (
+            <Grid.Td key={index} {...(isChosen ? { fw: 650, bg: 'var(--mantine-primary-color-light)' } : {})}>
+              <bdi>{cells[index]}</bdi>
+            </Grid.Td>
+          ))}
+        </Grid.Tr>
+      ))}
+    </WideTable>
+  );
+}
+
+/** Where the figures are in the file. A new sheet or header row lets the server detect the columns again. */
+export function TableStep({ table, onChange }: { readonly table: Table; readonly onChange: (layout: Layout) => void }) {
+  const { t } = useTranslation('publishers');
+  const format = useFormat();
+  const { layout, sheets, filterValues, range } = table;
+  const columns = table.columns.map((column) => ({ value: column.letter, label: labelOf(column) }));
+  /** Sets one choice, and drops those that depend on it. */
+  const field = (name: Exclude<keyof Layout, 'sheet' | 'headerRow'>, ...dependent: (keyof Layout)[]) => ({
+    label: t(`layout.${name}`),
+    value: layout[name] ?? '',
+    onChange: ({ currentTarget: { value } }: { currentTarget: { value: string } }) => {
+      const kept = Object.entries(layout).filter(([key]) => key !== name && !dependent.includes(key as keyof Layout));
+      onChange(Object.fromEntries(value === '' ? kept : [...kept, [name, value]]));
+    },
+  });
+  const none = { value: '', label: t('none') };
+  const headerRows = Array.from({ length: Math.max(HEADER_ROWS_OFFERED, layout.headerRow) }, (_, index) => String(index + 1));
+  return (
+    <Step number={2} title={t('table')} hint={t('table.hint')}>
+      <SimpleGrid cols={{ base: 1, sm: 2, lg: 3 }} style={{ alignItems: 'end' }}>
+        {sheets.length > 1 && (
+          <NativeSelect
+            label={t('layout.sheet')}
+            data={[...sheets]}
+            value={layout.sheet}
+            onChange={({ currentTarget }) => onChange({ sheet: currentTarget.value })}
+          />
+        )}
+        <NativeSelect
+          label={t('layout.headerRow')}
+          data={[{ value: '0', label: t('none') }, ...headerRows]}
+          value={String(layout.headerRow)}
+          onChange={({ currentTarget }) => onChange({ sheet: layout.sheet, headerRow: Number(currentTarget.value) })}
+        />
+        <NativeSelect {...field('countryColumn')} required data={columns} />
+        <NativeSelect {...field('valueColumn', 'decimalMark')} required data={['', ...columns]} />
+        <NativeSelect {...field('yearColumn')} data={[none, ...columns]} />
+        <NativeSelect {...field('filterColumn', 'filterValue', 'decimalMark')} data={[none, ...columns]} />
+        {layout.filterColumn !== undefined && (
+          <NativeSelect {...field('filterValue', 'decimalMark')} required data={['', ...filterValues]} />
+        )}
+        {layout.valueColumn !== undefined && (
+          <NativeSelect
+            {...field('decimalMark')}
+            required
+            data={['', { value: 'point', label: t('decimal.point') }, { value: 'comma', label: t('decimal.comma') }]}
+          />
+        )}
+      </SimpleGrid>
+      <Sample table={table} />
+      <div role="status">
+        {layout.valueColumn !== undefined && (
+          <Text size="sm">
+            {range === null ? t('range.none') : t('range', { min: format.number(range.min), max: format.number(range.max) })}
+          </Text>
+        )}
+        {table.hasRepeats && (
+          <Alert color="yellow" role="note" mt="xs">
+            {t('repeats')}
+          </Alert>
+        )}
+      </div>
+    </Step>
+  );
+}

@@ -1,0 +1,67 @@
+import writeXlsxFile from 'write-excel-file/node';
+import { dayFrom, inState, ready } from '../e2e/cases.js';
+import { ConsoleInBrowser, show } from './browser.js';
+import { findsNothing } from './looking.js';
+
+const SCORES = [
+  ['Access to Courts Index'],
+  ['Invented for this test. 0 is the worst score and 100 the best.'],
+  [],
+  ['Rank', 'Country or territory', 'Score'],
+  [1, 'Korea, Republic of', 81],
+  [2, 'Georgia', 66.5],
+  [3, 'Côte d’Ivoire', 44],
+  [4, 'Congo (Kinshasa area)', 31],
+  [5, 'Albania*', 12],
+  [null, 'Regional average', 47],
+  [null, '* Provisional'],
+];
+
+let consoles: ConsoleInBrowser;
+beforeAll(async () => {
+  consoles = await ConsoleInBrowser.start();
+});
+afterAll(() => consoles.stop());
+
+test('an analyst adds a publisher from a workbook; a second one sees the impact and confirms, which suspends an approval', async () => {
+  const { mesh } = consoles;
+  const caseRef = await ready(mesh);
+  const decision = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+  await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, decision, 1);
+  const buffer = await writeXlsxFile([
+    { sheet: 'About', data: [['Read me first']] },
+    { sheet: 'Scores', data: SCORES },
+  ] as never).toBuffer();
+
+  const page = await consoles.signIn('ana.analyst', '/publishers');
+  await page.getByRole('link', { name: 'Add a publisher' }).click();
+  await page.locator('input[type=file]').setInputFiles({ name: 'courts.xlsx', mimeType: 'application/octet-stream', buffer });
+  await page.getByLabel('Value column').selectOption('C · Score');
+  const detected = await Promise.all(['Sheet', 'Header row', 'Country column'].map((label) => page.getByLabel(label).inputValue()));
+  expect(detected).toEqual(['Scores', '4', 'B']);
+  await page.getByLabel('Congo (Kinshasa area)').selectOption('CD');
+  await page.getByLabel('Regional average').selectOption('Leave out');
+  await page.getByLabel('Dimension').selectOption('D2');
+  await page.getByLabel('Higher values mean less risk').check();
+  const typed = {
+    ...{ Publisher: 'Invented Institute', 'Name of the indicator': 'Access to courts', Licence: 'CC BY 4.0' },
+    ...{ 'Web address': 'https://institute.example', Edition: 'first', 'End of the period': dayFrom(mesh, -30) },
+    ...{ Lowest: '0', Highest: '100', 'Moderate risk below': '60', 'High risk below': '40', 'Extreme risk below': '20' },
+  };
+  for (const [label, text] of Object.entries(typed)) await page.getByLabel(new RegExp(`^${label}`)).fill(text);
+  await findsNothing(page, 'the completed form', 'light');
+  await page.keyboard.press('Enter');
+  await page.getByText('A second analyst must confirm this.').waitFor();
+
+  const second = await consoles.signIn('anton.analyst', new URL(page.url()).pathname, { width: 360 });
+  await second.getByText(/Approvals that would be suspended≤\s5/).waitFor();
+  expect(await second.getByRole('row', { name: /^Albania/ }).innerText()).toMatch(/12.*→.*Extreme risk/s);
+  await findsNothing(second, 'the proposal', 'on a phone');
+  await second.getByRole('button', { name: 'Confirm this publisher' }).click();
+  await second.getByText('In use').waitFor();
+
+  await inState(mesh, caseRef, 'suspended');
+  await show(page, '/countries/AL');
+  expect(await page.locator('tr', { hasText: 'Access to courts' }).textContent()).toContain('Invented Institute, first');
+  expect(consoles.complained()).toEqual([]);
+});
