@@ -119,6 +119,12 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/country-events/{eventId}/keeping': ['country-event.keep'],
   'POST /api/indicator-imports': ['indicator.preview'],
   'POST /api/indicator-imports/{importId}/application': ['indicator.import'],
+  'POST /api/publishers/uploads': ['publisher.upload'],
+  'POST /api/publishers': ['publisher.propose'],
+  'POST /api/publishers/{publisherId}/confirmation': ['publisher.confirm', 'indicator.import'],
+  'POST /api/publishers/{publisherId}/editions': ['indicator.preview'],
+  'POST /api/publishers/{publisherId}/withdrawal': ['publisher.ask-withdrawal', 'publisher.withdraw'],
+  'POST /api/publishers/{publisherId}/keeping': ['publisher.keep'],
   // reintegration-partner
   'POST /api/partners': ['partner.create'],
   'POST /api/partners/imports': ['partner.preview'],

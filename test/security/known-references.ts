@@ -4,6 +4,7 @@ import type { DatabaseService } from '@safeguard/testing';
 import { SecretBox } from '../../apps/notification/src/secret/secret-box.service.js';
 import { baselineCase, dayFrom, registered } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
+import { proposedPublisher, uploadedScores } from '../e2e/publishers.js';
 import type { Operation } from './operations.js';
 import { onceIn } from './once-in.js';
 import { thingsIn } from './things.js';
@@ -71,6 +72,8 @@ async function ofNobody(mesh: Mesh): Promise<Readonly<Record<string, readonly st
     eventId: [(told.body as { eventId: string }).eventId],
     overrideId: [(entered.body as { overrideId: string }).overrideId],
     noteId: [(noted.body as { noteId: string }).noteId],
+    publisherId: [await proposedPublisher(mesh)],
+    uploadId: [await uploadedScores(mesh)],
     importId: [
       ...(await ids('country-risk', 'SELECT import_id AS id FROM indicator_import ORDER BY applied_at IS NOT NULL LIMIT 3')),
       ...(await ids('reintegration-partner', 'SELECT partner_import_id AS id FROM partner_import')),

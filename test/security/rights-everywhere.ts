@@ -30,7 +30,7 @@ const ORGANISATIONS = ['authority-north', 'ngo-harbour', 'elsewhere'];
 const ON_CASES = /^\/api\/returns\/\{caseRef\}(?!\/(arrival|concern))/;
 /** Things that are the same for everybody who may ask. */
 const OF_EVERYBODY =
-  /\/(countries|country-events|rulebook|dead-letters|audit|document-samples|indicator-imports|partners\/imports|jobs\/country-risk)\//;
+  /\/(countries|country-events|rulebook|dead-letters|audit|document-samples|indicator-imports|publishers|partners\/imports|jobs\/country-risk)\//;
 
 type Call = Operation & { readonly act: Act };
 interface Try {

@@ -11,6 +11,7 @@ import { ENTITIES } from './entities.js';
 import { ErasureModule } from './erasure/erasure.module.js';
 import { ImpactModule } from './impact/impact.module.js';
 import { IndicatorModule } from './indicator/indicator.module.js';
+import { PublisherModule } from './publisher/publisher.module.js';
 import { ReReviewModule } from './re-review/re-review.module.js';
 import { ReadinessModule } from './readiness/readiness.module.js';
 import { ReviewModule } from './review/review.module.js';
@@ -46,6 +47,7 @@ export class CountryRiskModule {
         WaysModule,
         WhatIfModule,
         ImpactModule,
+        PublisherModule,
         ReReviewModule,
         ErasureModule,
       ],

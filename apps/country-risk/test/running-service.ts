@@ -200,10 +200,14 @@ export class RunningService {
   }
 
   /** Sends a publisher's file for a preview. */
-  async sendFile(query: string, file: string | Buffer, type: string): Promise<request.Response> {
+  sendFile(query: string, file: string | Buffer, type: string): Promise<request.Response> {
+    return this.upload(`/api/indicator-imports?${query}`, file, type);
+  }
+
+  async upload(path: string, file: string | Buffer, type: string): Promise<request.Response> {
     const token = await this.issuer.token('ana.analyst');
     return request(this.app.getHttpServer())
-      .post(`/api/indicator-imports?${query}`)
+      .post(path)
       .set({ authorization: `Bearer ${token}`, 'content-type': type })
       .send(file);
   }

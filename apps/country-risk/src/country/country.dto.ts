@@ -3,6 +3,7 @@ import { COUNTRIES, DAY_MS, DESTINATION_LEVELS, IsDay, IsRegionCode } from '@saf
 import type { DestinationLevel, Tri } from '@safeguard/contracts';
 import { IsOptional } from 'class-validator';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
+import { indicatorsOf } from './added-indicator.js';
 import { awaitedFromAnalyst, CHECK_NAMES, VERIFIED_FLAGS } from './checks.js';
 import type { AwaitedFromAnalyst, Check, VerifiedFlag } from './checks.js';
 import type { IndicatorValue } from './dimension-level.js';
@@ -54,6 +55,7 @@ class IndicatorView implements IndicatorValue {
   @ApiProperty() source!: string;
   @ApiProperty() importId!: string;
   @ApiProperty() checksum!: string;
+  @ApiProperty({ required: false, description: 'true: analysts added this indicator; it can only raise the level' }) isAdded?: boolean;
 }
 class DimensionView {
   @ApiProperty({ example: 'D1' }) code!: string;
@@ -156,23 +158,27 @@ export function countryView(
     region: asked.region,
     asOf: asked.today,
     changesOn: reading.changesOn,
-    dimensions: reading.read.map(({ code, level, indicators }) => {
+    dimensions: reading.read.map((read) => {
+      const { code, level } = read;
       const rule = rules.dimensions.find((dimension) => dimension.code === code);
       return {
         code,
         title: rule?.title ?? code,
         kind: rule?.kind ?? 'P',
         level,
-        indicators: indicators.map(({ value: { countryThen: _countryThen, ...value }, rule: indicator, staleOn, fresh, level: own }) => ({
-          ...value,
-          title: indicator.title,
-          unit: indicator.unit,
-          direction: indicator.direction,
-          ageDays: Math.floor((Date.parse(asked.today) - Date.parse(value.referenceEnd)) / DAY_MS),
-          staleOn,
-          fresh,
-          level: own,
-        })),
+        indicators: indicatorsOf(read).map(
+          ({ value: { countryThen: _countryThen, addedRule, ...value }, rule: indicator, staleOn, fresh, level: own }) => ({
+            ...value,
+            ...(addedRule === undefined ? {} : { isAdded: true }),
+            title: indicator.title,
+            unit: indicator.unit,
+            direction: indicator.direction,
+            ageDays: Math.floor((Date.parse(asked.today) - Date.parse(value.referenceEnd)) / DAY_MS),
+            staleOn,
+            fresh,
+            level: own,
+          }),
+        ),
       };
     }),
     flagValues: reading.flags,

@@ -29,6 +29,12 @@ export interface IndicatorValue {
   readonly checksum: string;
   /** Of a region's figure: that of its country which came with it. Older versions of a profile do not say. */
   readonly countryThen?: number;
+  /** Only of an indicator that analysts added. The profile version holds the rule, because no rulebook does, so that reviews replay. */
+  readonly addedRule?: AddedRule;
+}
+
+export interface AddedRule extends IndicatorRule {
+  readonly dimension: string;
 }
 
 export interface ReadIndicator {
@@ -44,6 +50,8 @@ export interface ReadDimension {
   readonly code: string;
   readonly level: DestinationLevel;
   readonly indicators: readonly ReadIndicator[];
+  /** Indicators that analysts added; absent where there is none. They can only raise `level`. */
+  readonly added?: readonly ReadIndicator[];
 }
 
 const MILDEST_FIRST: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extreme'];

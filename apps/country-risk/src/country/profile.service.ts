@@ -3,6 +3,8 @@ import { addDays, dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { LRUCache } from 'lru-cache';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
+import { withAddedRules } from './added-indicator.js';
+import { addedIndicators } from './added-indicator.queries.js';
 import { KEPT_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { DestinationReading, ProfileSnapshot } from './profile.js';
 import { standingOverrides } from './region-override.queries.js';
@@ -53,6 +55,7 @@ export class ProfileService {
   async compose(tx: Tx, countries: readonly string[], at: Date): Promise<ProfileSnapshot[]> {
     const since = addDays(dayOf(at), -KEPT_DAYS);
     const indicators = await newestIndicators(tx, countries);
+    const added = await addedIndicators(tx);
     const flags = await flagEntries(tx, countries, since);
     const notes = await regionNotes(tx, countries, since);
     const overrides = await standingOverrides(tx, countries);
@@ -63,7 +66,7 @@ export class ProfileService {
     return countries.map((country) => ({
       country,
       version: 0,
-      indicators: of(indicators, country),
+      indicators: withAddedRules(of(indicators, country), added),
       flags: of(flags, country),
       notes: of(notes, country),
       ...(overrides.some((override) => override.country === country) ? { overrides: of(overrides, country) } : {}),

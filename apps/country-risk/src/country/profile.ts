@@ -1,6 +1,7 @@
 import { addDays, regionContains } from '@safeguard/contracts';
 import type { DestinationLevel, EvidenceRecord, Tri } from '@safeguard/contracts';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
+import { indicatorsOf } from './added-indicator.js';
 import { destinationLevel } from './destination-level.js';
 import type { Dimensions } from './destination-level.js';
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
@@ -349,7 +350,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const isWarned = noted.warnings?.some((warning) => warning.region === null || region !== null) === true;
   if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
   const levelTurns = [
-    ...indicators.map((one) => ({ day: one.staleOn, region: one.value.region })),
+    ...read.flatMap(indicatorsOf).map((one) => ({ day: one.staleOn, region: one.value.region })),
     ...[...ahead, ...overrides].flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
   ];
   const flagTurns = said.flatMap((entry) => turnsOf({ ...entry, from: countsFrom(entry, rules) }));

@@ -1,6 +1,7 @@
 import { regionContains } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
+import { raisedByAdded } from './added-indicator.js';
 import { isWorseValue, levelOfValue, outranks, readDimensions, worst } from './dimension-level.js';
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
@@ -39,7 +40,7 @@ export function readRegion(
     const holding = here.filter(
       ({ effect, level }) => effect === 'raise' || rules.reassuresNarrowly !== true || isStepBelow(level, own.level),
     );
-    return { ...own, level: overridden(own.level, holding, region) };
+    return raisedByAdded({ ...own, level: overridden(own.level, holding, region) }, concerning, today);
   });
 }
 

@@ -5,6 +5,8 @@ export interface ValueDifference {
   readonly country: string;
   readonly region: string | null;
   readonly indicator: string;
+  /** Only of an indicator that analysts added. */
+  readonly title?: string;
   /** null: there was none. */
   readonly from: { readonly value: number | string; readonly edition: string; readonly referenceEnd: string } | null;
   readonly to: { readonly value: number | string; readonly edition: string; readonly referenceEnd: string };
@@ -29,6 +31,7 @@ export function diffEditions(
         country: value.country,
         region: value.region,
         indicator: value.indicator,
+        ...(value.addedRule === undefined ? {} : { title: value.addedRule.title }),
         from: known === undefined ? null : { value: known.value, edition: known.edition, referenceEnd: known.referenceEnd },
         to: { value: value.value, edition, referenceEnd },
         older: known !== undefined && known.referenceEnd > referenceEnd,

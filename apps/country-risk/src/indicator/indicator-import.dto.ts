@@ -62,6 +62,7 @@ class ValueDifferenceView implements ValueDifference {
   @ApiProperty() country!: string;
   @ApiProperty({ type: String, nullable: true }) region!: string | null;
   @ApiProperty() indicator!: string;
+  @ApiProperty({ required: false, description: 'Only of an indicator that analysts added' }) title?: string;
   @ApiProperty({ type: ValueOfEditionView, nullable: true, description: 'null: there was none' }) from!: ValueOfEditionView | null;
   @ApiProperty({ type: ValueOfEditionView }) to!: ValueOfEditionView;
   @ApiProperty({ description: 'Of an older period than the value in use: changes no profile' }) older!: boolean;

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { AddedRule } from '../country/dimension-level.js';
 import type { ParsedEdition } from './import-format.js';
 
 export interface StoredImport {
@@ -85,6 +86,12 @@ export async function laterChanges(tx: Tx, source: string, { changed, values }: 
     [source, changed.at, values.map(({ country }) => country)],
   );
   return applied.filter(({ country, at }) => at >= changed.at && at > (changed.in[country] ?? ''));
+}
+
+/** The rule of the active added publisher with this source name. Locked, so that a withdrawal waits for the import. */
+export async function activeAddedRule(tx: Tx, source: string): Promise<AddedRule | undefined> {
+  const sql = `SELECT rule FROM added_publisher WHERE indicator = $1 AND status = 'active' FOR SHARE`;
+  return (await tx.query<{ rule: AddedRule }[]>(sql, [source]))[0]?.rule;
 }
 
 export async function markApplied(tx: Tx, importId: string, by: string, at: Date): Promise<void> {

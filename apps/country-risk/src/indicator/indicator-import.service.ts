@@ -21,7 +21,16 @@ import type { ValueDifference } from './diff-editions.js';
 import { RefusedImport } from './import-format.js';
 import type { ImportProblem, ParsedEdition } from './import-format.js';
 import { ImportJobService } from './import-job.service.js';
-import { isOvertaken, laterChanges, lockImport, markApplied, newestImports, readImport, storePreview } from './indicator-import.queries.js';
+import {
+  activeAddedRule,
+  isOvertaken,
+  laterChanges,
+  lockImport,
+  markApplied,
+  newestImports,
+  readImport,
+  storePreview,
+} from './indicator-import.queries.js';
 import type { ImportSummary, StoredImport } from './indicator-import.queries.js';
 import { indicatorRules, readValue } from './indicator-value.js';
 import { isLook, lookUps } from './look-ups.js';
@@ -143,12 +152,12 @@ export class IndicatorImportService {
     });
   }
 
-  private async store(tx: Tx, source: string, { parsed, checksum }: ReadEdition, by: string): Promise<StoredImport> {
+  async store(tx: Tx, source: string, { parsed, checksum }: ReadEdition, by: string): Promise<StoredImport> {
     const parsedDigest = digestOf(canonicalJson(parsed));
     return storePreview(tx, { importId: newId(), source, checksum, parsedDigest, parsed }, by, this.clock.now());
   }
 
-  private async applyIn(
+  async applyIn(
     tx: Tx,
     caller: AccessContext & Signer,
     importId: string,
@@ -179,9 +188,12 @@ export class IndicatorImportService {
     const { importId, parsed, checksum, source } = stored;
     const indicators = indicatorRules((await this.rulebooks.inForce(tx)).content.destination);
     const looks = isLook(parsed, await isOvertaken(tx, stored)) ? lookUps(parsed, source, await this.profiles.all(tx)) : [];
+    const isAdded = parsed.values.some(({ addedRule }) => addedRule !== undefined);
+    const added = isAdded ? await activeAddedRule(tx, source) : undefined;
+    if (isAdded && added === undefined) return { outdated: 'The publisher of this file was withdrawn.' };
     const values: NewValue[] = [];
     for (const value of [...parsed.values, ...looks]) {
-      const rule = indicators.get(value.indicator);
+      const rule = added ?? indicators.get(value.indicator);
       if (rule === undefined || readValue(rule, String(value.value)) === null)
         return { outdated: `The rulebook in force has no such value of ${value.indicator}: preview again.` };
       values.push({ ...value, unit: rule.unit, direction: rule.direction, importId, checksum });

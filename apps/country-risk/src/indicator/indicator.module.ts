@@ -29,6 +29,6 @@ import { SourcesService } from './sources.service.js';
     IndicatorWatchService,
     IndicatorWatchWorker,
   ],
-  exports: [IndicatorEntryService],
+  exports: [IndicatorImportService, SourcesService, IndicatorEntryService],
 })
 export class IndicatorModule {}

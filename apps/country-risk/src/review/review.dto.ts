@@ -1,5 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { DESTINATION_LEVELS, EVIDENCE_KINDS, FACTS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from '@safeguard/contracts';
+import { indicatorsOf } from '../country/added-indicator.js';
 import { IsUUID } from 'class-validator';
 import type { Atom, Decision } from '@safeguard/rules';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
@@ -174,10 +175,14 @@ export function judgedView(shown: ShownReview): Readonly<JudgedView> {
       flags: destination.flags,
       // At the destination or on the way: assessments dated up to that day have fallen.
       crisisSince: destination.crisisSince,
-      dimensions: destination.read.map(({ code, level, indicators }) => ({
-        code,
-        level,
-        indicators: indicators.map(({ value, staleOn, fresh, level: own }) => ({ ...value, staleOn, fresh, level: own })),
+      dimensions: destination.read.map((read) => ({
+        code: read.code,
+        level: read.level,
+        indicators: indicatorsOf(read).map(({ value: { addedRule, ...value }, staleOn, fresh, level }) => ({
+          ...value,
+          ...(addedRule === undefined ? {} : { isAdded: true, title: addedRule.title }),
+          ...{ staleOn, fresh, level },
+        })),
       })),
     },
   };

@@ -53,6 +53,8 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/country-events', to: 'country-risk' },
   { path: '/api/readiness', to: 'country-risk' },
   { path: '/api/indicator-imports', to: 'country-risk', ...FILE },
+  { path: '/api/publishers', to: 'country-risk', answerWithinMs: 60_000 },
+  { path: '/api/publishers/uploads', to: 'country-risk', ...FILE },
   { path: '/api/partners', to: 'reintegration-partner' },
   { path: '/api/partners/imports', to: 'reintegration-partner', limitBytes: 16 * MEGABYTE, answerWithinMs: 60_000 },
   { path: '/api/support-requests', to: 'reintegration-partner' },

@@ -1,0 +1,43 @@
+import { levelOfValue, worst } from './dimension-level.js';
+import type { AddedRule, IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
+import { staleOn } from './staleness.js';
+
+/** An added indicator's rule, and whether its publisher is active. */
+export interface AddedIndicator {
+  readonly rule: AddedRule;
+  readonly isActive: boolean;
+}
+
+/** Gives the values of active added publishers their rule, and drops those of withdrawn ones. */
+export function withAddedRules<V extends IndicatorValue>(values: readonly V[], added: readonly AddedIndicator[]): V[] {
+  const byCode = new Map(added.map((one) => [one.rule.code, one]));
+  return values.flatMap((value) => {
+    const one = byCode.get(value.indicator);
+    if (one === undefined) return [value];
+    return one.isActive ? [{ ...value, addedRule: one.rule }] : [];
+  });
+}
+
+/**
+ * Raises a dimension by the indicators that analysts added. This runs after the rulebook's indicators and the region overrides, so an
+ * added indicator never lowers a level and never makes an unknown dimension known.
+ */
+export function raisedByAdded(dimension: ReadDimension, values: readonly IndicatorValue[], today: string): ReadDimension {
+  const added = values.flatMap((value): ReadIndicator[] => {
+    const rule = value.addedRule;
+    if (rule?.dimension !== dimension.code) return [];
+    const ends = staleOn(value.referenceEnd, rule.staleAfterMonths);
+    const fresh = today < ends;
+    return [{ value, rule, staleOn: ends, fresh, level: fresh ? levelOfValue(rule, value.value) : null }];
+  });
+  if (added.length === 0) return dimension;
+  const levels = added.flatMap(({ level }) => level ?? []);
+  return {
+    ...dimension,
+    added,
+    level: dimension.level === 'unknown' ? 'unknown' : (worst([dimension.level, ...levels]) ?? dimension.level),
+  };
+}
+
+/** Every indicator behind a dimension's level: the rulebook's, then the added ones. */
+export const indicatorsOf = ({ indicators, added = [] }: ReadDimension): ReadIndicator[] => [...indicators, ...added];

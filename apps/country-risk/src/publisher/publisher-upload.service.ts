@@ -1,0 +1,112 @@
+import { createHash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
+import { Injectable } from '@nestjs/common';
+import { DAY_MS, dayOf } from '@safeguard/contracts';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
+import { Clock, newId, Problem } from '@safeguard/platform';
+import { LRUCache } from 'lru-cache';
+import { LessThan } from 'typeorm';
+import { RefusedImport } from '../indicator/import-format.js';
+import type { ReadEdition } from '../indicator/reading.service.js';
+import { SourcesService } from '../indicator/sources.service.js';
+import { RulebookService } from '../rulebook/rulebook.service.js';
+import { CountryNames } from './country-names.js';
+import { describeTable } from './describe-table.js';
+import type { TableDescription } from './describe-table.js';
+import { PublisherUpload } from './publisher-upload.entity.js';
+import { readTable } from './read-table.js';
+import type { AddedSource, EditionChoices } from './read-table.js';
+import { loadSheets } from './sheets.loader.js';
+import { rememberLayout } from './table-layout.js';
+import type { PartialLayout, RememberedLayout, Sheets } from './table-layout.js';
+
+interface OpenedUpload {
+  readonly sheets: Sheets;
+  /** SHA-256 of the file. */
+  readonly checksum: string;
+}
+
+/** Turns a refused file into the problem that every import answers with. */
+async function orRefused<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof RefusedImport)) throw error;
+    throw new Problem('import-refused', 422, 'The file breaks rules and changes nothing.', { errors: error.problems });
+  }
+}
+
+/** Holds an analyst's file while its sheet and columns are chosen, and reads it. Changes no profile. */
+@Injectable()
+export class PublisherUploadService {
+  /** Each choice in the console reads the file again. One is kept, since a workbook can take 64 MB. */
+  private readonly opened = new LRUCache<string, OpenedUpload>({ max: 1, ttl: 10 * 60_000, ttlAutopurge: true });
+  private countryNames: CountryNames | undefined;
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly rulebooks: RulebookService,
+    private readonly sources: SourcesService,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Stores a file that holds a table, and deletes the uploads that were abandoned more than a day ago. */
+  async store(caller: AccessContext, bytes: AsyncIterable<Uint8Array>): Promise<string> {
+    const content = await buffer(bytes);
+    const uploadId = newId();
+    const { checksum } = await this.open(uploadId, content);
+    const uploadedAt = this.clock.now();
+    await this.transactions.run(caller, async (tx) => {
+      const uploads = tx.getRepository(PublisherUpload);
+      await asSystem(tx, () => uploads.delete({ uploadedAt: LessThan(new Date(uploadedAt.getTime() - DAY_MS)) }));
+      await uploads.insert({ uploadId, content, uploadedAt, uploadedBy: caller.userId });
+      await recordAudit(tx, { action: 'publisher.upload', caller, subject: uploadId, detail: { checksum } }, uploadedAt);
+    });
+    return uploadId;
+  }
+
+  async describe(caller: AccessContext, uploadId: string, chosen: PartialLayout, previous?: RememberedLayout): Promise<TableDescription> {
+    return orRefused(async () => describeTable((await this.load(caller, uploadId)).sheets, chosen, this.names, previous));
+  }
+
+  async read(
+    caller: AccessContext,
+    choices: EditionChoices & { readonly uploadId: string },
+    source: AddedSource,
+  ): Promise<{ edition: ReadEdition; layout: RememberedLayout }> {
+    const rules = await this.transactions.run(SYSTEM, async (tx) => (await this.rulebooks.inForce(tx)).content.destination);
+    const context = { today: dayOf(this.clock.now()), rules, codes: this.sources.codes, regions: this.sources.regions };
+    return orRefused(async () => {
+      const { sheets, checksum } = await this.load(caller, choices.uploadId);
+      const parsed = readTable(sheets, choices, source, this.names, context);
+      const names = (choices.names ?? []).map(({ name, country }) => ({ name, country }));
+      return { edition: { parsed, checksum }, layout: rememberLayout(sheets, choices.layout, names) };
+    });
+  }
+
+  /** Once its figures are stored, the file is no longer needed. */
+  async remove(tx: Tx, uploadId: string): Promise<void> {
+    await tx.getRepository(PublisherUpload).delete({ uploadId });
+  }
+
+  private get names(): CountryNames {
+    return (this.countryNames ??= new CountryNames(this.sources.codes));
+  }
+
+  private async load(caller: AccessContext, uploadId: string): Promise<OpenedUpload> {
+    const known = this.opened.get(uploadId);
+    // Asked even for a known file: the database decides whether it still exists and is the caller's.
+    const upload = await this.transactions.run(caller, (tx) =>
+      tx.getRepository(PublisherUpload).findOne({ where: { uploadId }, select: { uploadId: true, content: known === undefined } }),
+    );
+    if (upload === null) throw new Problem('not-found', 404, 'There is no such upload. Upload the file again.');
+    return known ?? this.open(uploadId, upload.content);
+  }
+
+  private async open(uploadId: string, content: Buffer): Promise<OpenedUpload> {
+    const opened = { sheets: await orRefused(() => loadSheets(content)), checksum: createHash('sha256').update(content).digest('hex') };
+    this.opened.set(uploadId, opened);
+    return opened;
+  }
+}
