@@ -6980,6 +6980,431 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/publishers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AddedPublisherListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["NewPublisherDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherStatusView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/import-refused`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/uploads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "text/csv": string;
+                    "text/tab-separated-values": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "application/zip": string;
+                    "application/gzip": string;
+                    "application/xml": string;
+                    "text/xml": string;
+                    "application/rss+xml": string;
+                    "application/octet-stream": string;
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherUploadView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/import-refused`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/uploads/{uploadId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    /** @description With a year column, the latest finished year of each country is imported */
+                    yearColumn?: string;
+                    /** @description Only rows with `filterValue` in this column are read */
+                    filterColumn?: string;
+                    filterValue?: string;
+                    /** @description Needed if the numbers, such as 1.234, can be read both ways */
+                    decimalMark?: "point" | "comma";
+                    /** @description Name of the sheet; empty for a CSV file */
+                    sheet?: string;
+                    /** @description Counted from 1; 0 if the table has no header */
+                    headerRow?: number;
+                    /** @description Spreadsheet letter */
+                    countryColumn?: string;
+                    /** @description Spreadsheet letter */
+                    valueColumn?: string;
+                    /** @description For a later edition: starts from the choices made for this publisher */
+                    publisherId?: string;
+                };
+                header?: never;
+                path: {
+                    uploadId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["UploadedTableView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/import-refused`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/{publisherId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    publisherId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherPreviewView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/{publisherId}/confirmation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    publisherId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherStatusView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/publisher-status`, `/problems/second-analyst` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/{publisherId}/editions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    publisherId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PublisherEditionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherEditionView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/publisher-status`, `/problems/import-refused`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/{publisherId}/keeping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    publisherId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherStatusView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/publisher-status` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/publishers/{publisherId}/withdrawal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    publisherId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PublisherWithdrawalDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PublisherStatusView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/publisher-status`, `/problems/second-analyst`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/queues/country-risk": {
         parameters: {
             query?: never;
@@ -14178,6 +14603,33 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        AddedPublisherListView: {
+            items: components["schemas"]["AddedPublisherView"][];
+        };
+        AddedPublisherView: {
+            publisherId: string;
+            /** @enum {string} */
+            status: "proposed" | "active" | "withdrawn";
+            /** @description Code of its indicator in profiles and reviews */
+            indicator: string;
+            publisher: string;
+            title: string;
+            licence: string;
+            address: string;
+            dimension: string;
+            /** @enum {string} */
+            direction: "higher-is-worse" | "higher-is-better";
+            scale: components["schemas"]["ScaleDto"];
+            thresholds: components["schemas"]["ThresholdsDto"];
+            staleAfterMonths: number;
+            /** Format: date-time */
+            proposedAt: string;
+            /** @description An analyst has asked to withdraw it; the request lapses after 72 hours */
+            isWithdrawalAsked: boolean;
+            withdrawalReason: string | null;
+            /** @description The caller made the proposal or request that now waits for a second analyst */
+            isOwnRequest: boolean;
+        };
         AffectedCountryView: {
             country: string;
             returns: number;
@@ -14746,6 +15198,22 @@ export interface components {
             persons: number;
             onBehalf?: components["schemas"]["OnBehalfDto"];
         };
+        CountryEffectView: {
+            country: string;
+            value: number | string;
+            edition: string;
+            /** Format: date */
+            referenceEnd: string;
+            /**
+             * @description Of the value itself; null: stale
+             * @enum {string|null}
+             */
+            level: "low" | "moderate" | "high" | "extreme" | "unknown" | null;
+            /** @enum {string} */
+            dimensionWithout: "low" | "moderate" | "high" | "extreme" | "unknown";
+            /** @enum {string} */
+            dimensionWith: "low" | "moderate" | "high" | "extreme" | "unknown";
+        };
         CountryEventDto: {
             /** @example GE */
             country: string;
@@ -15103,6 +15571,38 @@ export interface components {
         DestinationStatisticsList: {
             quarter: string;
             items: components["schemas"]["DestinationStatisticsDto"][];
+        };
+        DetectedLayoutView: {
+            /**
+             * @description With a year column, the latest finished year of each country is imported
+             * @example A
+             */
+            yearColumn?: string;
+            /**
+             * @description Only rows with `filterValue` in this column are read
+             * @example A
+             */
+            filterColumn?: string;
+            filterValue?: string;
+            /**
+             * @description Needed if the numbers, such as 1.234, can be read both ways
+             * @enum {string}
+             */
+            decimalMark?: "point" | "comma";
+            /** @description Name of the sheet; empty for a CSV file */
+            sheet: string;
+            /** @description Counted from 1; 0 if the table has no header */
+            headerRow: number;
+            /**
+             * @description Spreadsheet letter
+             * @example A
+             */
+            countryColumn: string;
+            /**
+             * @description Absent until it is chosen
+             * @example A
+             */
+            valueColumn?: string;
         };
         DimensionGapView: {
             /** @example D3 */
@@ -15985,6 +16485,8 @@ export interface components {
             source: string;
             importId: string;
             checksum: string;
+            /** @description true: analysts added this indicator; it can only raise the level */
+            isAdded?: boolean;
         };
         IntakeQuestionDto: {
             question: string;
@@ -16305,6 +16807,12 @@ export interface components {
             /** @description Services that are usually asked for earlier than this window allows */
             shortNotice: components["schemas"]["ShortNoticeDto"][];
         };
+        NameChoiceDto: {
+            /** @description As it stands in the file */
+            name: string;
+            /** @description ISO 3166-1 alpha-2; null leaves the rows out */
+            country: string | null;
+        };
         NameDutyDto: {
             /** @enum {string} */
             role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
@@ -16337,6 +16845,36 @@ export interface components {
              * @enum {string}
              */
             language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+        };
+        NewPublisherDto: {
+            /** Format: uuid */
+            uploadId: string;
+            layout: components["schemas"]["TableLayoutDto"];
+            /** @description A decision for each unresolved name; may also correct a recognised one */
+            names?: components["schemas"]["NameChoiceDto"][];
+            /** @example 2026 */
+            edition: string;
+            /**
+             * @description Last day of the period described. Needed unless there is a year column
+             * @example 2025-12-31
+             */
+            referenceEnd?: string;
+            /** @description Who publishes the figures */
+            publisher: string;
+            /** @description Name of the indicator */
+            title: string;
+            /** @example CC BY 4.0 */
+            licence: string;
+            /** @description Web address or document where the figures are published */
+            address: string;
+            /** @example D2 */
+            dimension: string;
+            /** @enum {string} */
+            direction: "higher-is-worse" | "higher-is-better";
+            scale: components["schemas"]["ScaleDto"];
+            thresholds: components["schemas"]["ThresholdsDto"];
+            /** @description Counted from the end of the period */
+            staleAfterMonths: number;
         };
         NoteAnswerDto: {
             /** @enum {string} */
@@ -16898,6 +17436,64 @@ export interface components {
             placeId: string;
             premises: string[];
         };
+        PublisherEditionDto: {
+            /** Format: uuid */
+            uploadId: string;
+            layout: components["schemas"]["TableLayoutDto"];
+            /** @description A decision for each unresolved name; may also correct a recognised one */
+            names?: components["schemas"]["NameChoiceDto"][];
+            /** @example 2026 */
+            edition: string;
+            /**
+             * @description Last day of the period described. Needed unless there is a year column
+             * @example 2025-12-31
+             */
+            referenceEnd?: string;
+        };
+        PublisherEditionView: {
+            /** @description Read and apply it under /api/indicator-imports */
+            importId: string;
+        };
+        PublisherPreviewView: {
+            publisherId: string;
+            /** @enum {string} */
+            status: "proposed" | "active" | "withdrawn";
+            /** @description Code of its indicator in profiles and reviews */
+            indicator: string;
+            publisher: string;
+            title: string;
+            licence: string;
+            address: string;
+            dimension: string;
+            /** @enum {string} */
+            direction: "higher-is-worse" | "higher-is-better";
+            scale: components["schemas"]["ScaleDto"];
+            thresholds: components["schemas"]["ThresholdsDto"];
+            staleAfterMonths: number;
+            /** Format: date-time */
+            proposedAt: string;
+            /** @description An analyst has asked to withdraw it; the request lapses after 72 hours */
+            isWithdrawalAsked: boolean;
+            withdrawalReason: string | null;
+            /** @description The caller made the proposal or request that now waits for a second analyst */
+            isOwnRequest: boolean;
+            /** @description Title of the column last read */
+            valueColumn: string;
+            /** @description Names that an analyst decided */
+            names: components["schemas"]["NameChoiceDto"][];
+            /** @description The proposed values, or those in use */
+            countries: components["schemas"]["CountryEffectView"][];
+            /** @description Of the confirmation or withdrawal that waits; null if none does */
+            impact: components["schemas"]["ChangeImpactView"] | null;
+        };
+        PublisherStatusView: {
+            publisherId: string;
+            /** @enum {string} */
+            status: "proposed" | "active" | "withdrawn";
+        };
+        PublisherUploadView: {
+            uploadId: string;
+        };
         PublisherView: {
             source: string;
             title: string;
@@ -16921,6 +17517,9 @@ export interface components {
             looksUp: boolean;
             indicators: string[];
             flags: string[];
+        };
+        PublisherWithdrawalDto: {
+            reason: string;
         };
         QuarterListView: {
             /** @description Quarters that are over, newest first */
@@ -17050,6 +17649,10 @@ export interface components {
             language: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             timeZone: string;
             quietHours: components["schemas"]["QuietHoursDto"] | null;
+        };
+        RecognisedNameView: {
+            name: string;
+            countries: string[];
         };
         ReconfirmationDto: {
             reasons: string;
@@ -17640,6 +18243,10 @@ export interface components {
         SampleMonthsView: {
             items: components["schemas"]["SampleMonthView"][];
         };
+        SampleRowView: {
+            row: number;
+            cells: string[];
+        };
         SampledRecordView: {
             /** Format: uuid */
             caseRef: string;
@@ -17664,6 +18271,10 @@ export interface components {
         };
         SavedFiltersView: {
             items: components["schemas"]["SavedFilterView"][];
+        };
+        ScaleDto: {
+            min: number;
+            max: number;
         };
         SearchBody: {
             state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
@@ -18035,9 +18646,51 @@ export interface components {
             endedAt: string | null;
             endReasons: string | null;
         };
+        TableColumnView: {
+            letter: string;
+            title: string;
+        };
+        TableLayoutDto: {
+            /**
+             * @description With a year column, the latest finished year of each country is imported
+             * @example A
+             */
+            yearColumn?: string;
+            /**
+             * @description Only rows with `filterValue` in this column are read
+             * @example A
+             */
+            filterColumn?: string;
+            filterValue?: string;
+            /**
+             * @description Needed if the numbers, such as 1.234, can be read both ways
+             * @enum {string}
+             */
+            decimalMark?: "point" | "comma";
+            /** @description Name of the sheet; empty for a CSV file */
+            sheet: string;
+            /** @description Counted from 1; 0 if the table has no header */
+            headerRow: number;
+            /**
+             * @description Spreadsheet letter
+             * @example A
+             */
+            countryColumn: string;
+            /**
+             * @description Spreadsheet letter
+             * @example A
+             */
+            valueColumn: string;
+        };
         TestView: {
             /** Format: uuid */
             deliveryId: string;
+        };
+        ThresholdsDto: {
+            moderate: number;
+            high: number;
+            /** @description Without it, the indicator never raises a dimension to extreme */
+            extreme?: number | null;
         };
         TimeToObjectView: {
             /** Format: date */
@@ -18131,10 +18784,35 @@ export interface components {
             /** @description The first 100 */
             names: string[];
         };
+        UnresolvedNameView: {
+            name: string;
+            /** @description Countries with a similar name */
+            suggestions: string[];
+            /** @description Decision for the previous edition; null: left out */
+            previous?: string | null;
+        };
+        UploadedTableView: {
+            sheets: string[];
+            layout: components["schemas"]["DetectedLayoutView"];
+            columns: components["schemas"]["TableColumnView"][];
+            /** @description The first rows of data */
+            sample: components["schemas"]["SampleRowView"][];
+            /** @description The values in the filter column */
+            filterValues: string[];
+            recognised: components["schemas"]["RecognisedNameView"][];
+            /** @description Names that need a decision */
+            unresolved: components["schemas"]["UnresolvedNameView"][];
+            /** @description A country has several rows for one year: choose a year column or a filter */
+            hasRepeats: boolean;
+            /** @description Of the values of recognised countries */
+            range: components["schemas"]["ValueRangeView"] | null;
+        };
         ValueDifferenceView: {
             country: string;
             region: string | null;
             indicator: string;
+            /** @description Only of an indicator that analysts added */
+            title?: string;
             /** @description null: there was none */
             from: components["schemas"]["ValueOfEditionView"] | null;
             to: components["schemas"]["ValueOfEditionView"];
@@ -18146,6 +18824,10 @@ export interface components {
             edition: string;
             /** Format: date */
             referenceEnd: string;
+        };
+        ValueRangeView: {
+            min: number;
+            max: number;
         };
         WantedPartnerDto: {
             country: string;
