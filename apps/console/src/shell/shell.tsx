@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import { askFor } from './prefetch.js';
 import type { Area, ScreenAt } from '../shared/app/area.js';
+import { DemonstrationBanner } from './demonstration-banner.js';
 import { Beside } from './error-boundary.js';
 import { useMenuLabel } from './menu-label.js';
 import { installSoon } from './install.js';
@@ -138,6 +139,7 @@ export function Shell({
         </Stack>
       </AppShell.Navbar>
       <AppShell.Main id="screen" tabIndex={-1}>
+        <DemonstrationBanner />
         <Offline isLive={isLive} />
         {areas.some(({ worksOffline }) => worksOffline) && (
           <Beside>

@@ -10,6 +10,9 @@ export interface Indicator {
   readonly region: string | null;
   readonly value: number | string;
   readonly publisher: string;
+  readonly edition: string;
+  readonly licence: string;
+  readonly origin?: components['schemas']['IndicatorView']['origin'];
   readonly referencePeriod: string;
   readonly level: string;
   readonly fresh: boolean;

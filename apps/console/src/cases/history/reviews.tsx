@@ -8,6 +8,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { useIndicatorName } from '../../countries/world/indicator-name.js';
+import { CitedEditions } from './cited-editions.js';
 import { Replay } from './replay.js';
 import { reviewDiff } from './review-diff.js';
 import type { Change } from './review-diff.js';
@@ -106,6 +107,7 @@ export default function Reviews({ caseRef }: { readonly caseRef: string }) {
                   {t('reviews.one')} {choices[0]?.label}
                 </Text>
                 <Replay reviewId={newest.reviewId} />
+                <CitedEditions reviewId={newest.reviewId} />
               </Stack>
             );
           const { earlier = before.reviewId, later = newest.reviewId } = chosen;
@@ -128,6 +130,7 @@ export default function Reviews({ caseRef }: { readonly caseRef: string }) {
               </Group>
               <Compared earlier={earlier} later={later} />
               <Replay key={later} reviewId={later} />
+              <CitedEditions reviewId={later} />
             </Stack>
           );
         }}

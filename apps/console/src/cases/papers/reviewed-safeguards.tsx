@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { CitedEditions } from '../history/cited-editions.js';
 import { useRules } from '../../shared/rules/rules.js';
 import { useBecause } from '../travellers/who-travels.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
@@ -110,6 +111,7 @@ function Review({ reviewId, planned, heading, note }: ReviewProps) {
                 {t('not-applicable')} {others.map(({ code, title }) => titleOf(code, title)).join(comma())}
               </Text>
               <Cited reviewed={applying} />
+              <CitedEditions reviewId={reviewId} />
             </>
           );
         }}

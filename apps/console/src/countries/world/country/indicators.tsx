@@ -11,7 +11,14 @@ type Indicator = components['schemas']['IndicatorView'];
 
 const DAYS_OF_A_MONTH = 30.44;
 
-function Source({ indicator: { publisher, edition, licence, source } }: { readonly indicator: Indicator }) {
+function Source({ indicator: { publisher, edition, licence, source, origin } }: { readonly indicator: Indicator }) {
+  const { t, i18n } = useTranslation('world');
+  if (origin === 'invented')
+    return (
+      <Text size="sm" fw={600} lang={i18n.language}>
+        {t('origin.invented')}
+      </Text>
+    );
   const name = `${publisher}, ${edition}`;
   return (
     <>
@@ -25,6 +32,11 @@ function Source({ indicator: { publisher, edition, licence, source } }: { readon
       <Text size="xs" c="dimmed">
         {licence}
       </Text>
+      {origin !== undefined && (
+        <Text size="xs" c="dimmed" lang={i18n.language}>
+          {t(`origin.${origin}`)}
+        </Text>
+      )}
     </>
   );
 }

@@ -1,0 +1,36 @@
+import { List, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { Destination } from './review-diff.js';
+
+/** The editions of country data that a review relied on, once each. Stale values were not relied on. */
+export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
+  const { t } = useTranslation('world');
+  const { data } = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId } } });
+  const values = ((data?.destination as Destination | undefined)?.dimensions ?? []).flatMap(({ indicators }) => indicators);
+  const editions = new Map(values.filter(({ fresh }) => fresh).map((one) => [[one.publisher, one.edition, one.origin].join('\n'), one]));
+  if (editions.size === 0) return null;
+  return (
+    <div>
+      <Title order={3} mt="md">
+        {t('editions-cited')}
+      </Title>
+      <List size="sm">
+        {[...editions].map(([key, { publisher, edition, licence, origin }]) => (
+          <List.Item key={key}>
+            {origin === 'invented' ? (
+              <strong>{t('origin.invented')}</strong>
+            ) : (
+              <>
+                <span lang="en">
+                  <strong>{publisher}</strong>, {edition} · {licence}
+                </span>
+                {origin !== undefined && ` · ${t(`origin.${origin}`)}`}
+              </>
+            )}
+          </List.Item>
+        ))}
+      </List>
+    </div>
+  );
+}

@@ -1,0 +1,14 @@
+import { Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { DEMONSTRATION, useMe } from '../shared/app/person.js';
+
+/** On every screen and printout of a demonstration. Not an alert: screen readers would announce it on each page. */
+export function DemonstrationBanner() {
+  const { t } = useTranslation();
+  if (useMe().issuer !== DEMONSTRATION) return null;
+  return (
+    <Text size="sm" fw={600} bg="yellow.2" c="black" px="sm" py={4} mb="sm">
+      {t('demonstration.banner')}
+    </Text>
+  );
+}
