@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=source.schema.json
-# Invented, marked as such by their publisher and licence. Loaded only where the operator asks for a demonstration.
+# Invented, marked as such by their publisher and licence. They count only in demonstration mode, and only where real values are
+# missing or stale.
 source: demonstration
 title: Invented values for demonstrations, as of the day they are loaded
-publisher: { column: publisher }
+publisher: demonstration
 licence: { column: licence }
 address: { column: source }
 edition: { column: edition }

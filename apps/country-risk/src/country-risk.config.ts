@@ -12,6 +12,8 @@ export class CountryRiskConfig extends AuditLogConfig {
   @IsJSON() readonly COUNTRY_RISK_AUTHORITY_STATES: string = '{}';
   /** `true` puts the rulebook of this program in force although a later one has followed it here. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_RULEBOOK_ROLLBACK: string = 'false';
-  /** `true` loads invented indicator values for the demonstration destinations; never where real people are returned. */
+  /** `false` leaves the shipped snapshot of country figures unloaded, so that only analysts' imports are added. */
+  @IsIn(['true', 'false']) readonly COUNTRY_RISK_SNAPSHOT: string = 'true';
+  /** `true` fills gaps in the demonstration destinations' data with invented values; never where real people are returned. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_DEMONSTRATION: string = 'false';
 }

@@ -18,6 +18,7 @@ import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, baselineEvidence, baselineFacts, baselineWindow, testIssuer, testVhost, until } from '@safeguard/testing';
+import { importInform2025 } from '../test/inform-2025.js';
 import type { DemoUserName } from '@safeguard/identity';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
@@ -58,9 +59,11 @@ describe('country-risk', () => {
       AMQP_URL: vhost.url,
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       COUNTRY_RISK_DEMONSTRATION: 'true',
+      COUNTRY_RISK_SNAPSHOT: 'false',
       COUNTRY_RISK_SWEEP_MS: '50',
     });
     app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    await importInform2025(app);
     await app.startAllMicroservices();
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();

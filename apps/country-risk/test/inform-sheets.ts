@@ -12,7 +12,7 @@ export const MAIN = 'INFORM Risk 2025 (a-z)';
 
 /** A workbook of our own in the publisher's shape, for clones that lie beside no shared folder: the figures are invented and consistent. */
 function inventedSheets(): Sheets {
-  const codes = readFileSync(join(dirname(shippedRulebook()), 'embedded/inform-risk-2025-v070.csv'), 'utf8')
+  const codes = readFileSync(join(dirname(shippedRulebook()), 'test/inform-risk-2025-v070.csv'), 'utf8')
     .split('\n')
     .filter((line) => line.includes('inform-risk-class'))
     .map((line) => line.slice(0, 2));

@@ -122,6 +122,7 @@ export class RunningService {
       AMQP_URL: this.vhost.url,
       OIDC_ISSUERS: JSON.stringify(this.issuer.issuers),
       COUNTRY_RISK_DEMONSTRATION: 'true',
+      COUNTRY_RISK_SNAPSHOT: 'false',
       COUNTRY_RISK_SWEEP_MS: '50',
       ...settings,
     });

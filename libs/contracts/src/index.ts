@@ -5,6 +5,7 @@ export * from './account.messages.js';
 export * from './approval.messages.js';
 export * from './adverse-findings.js';
 export * from './alert.messages.js';
+export * from './invented-data.js';
 export * from './arrival.messages.js';
 export { asyncApiDocument, asyncApiText } from './asyncapi.js';
 export * from './blank.js';

@@ -176,7 +176,7 @@ dimensions:
     kind: C
     indicators:
       - code: displaced-per-thousand
-        title: Refugees and asylum-seekers from the country per 1 000 inhabitants
+        title: Refugees, asylum-seekers and others in need of international protection from the country per 1 000 inhabitants
         publisher: UNHCR, population UNDP
         unit: persons per 1 000 inhabitants
         direction: higher-is-worse

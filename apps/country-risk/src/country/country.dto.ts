@@ -6,7 +6,9 @@ import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.
 import { indicatorsOf } from './added-indicator.js';
 import { awaitedFromAnalyst, CHECK_NAMES, VERIFIED_FLAGS } from './checks.js';
 import type { AwaitedFromAnalyst, Check, VerifiedFlag } from './checks.js';
-import type { IndicatorValue } from './dimension-level.js';
+import { ORIGINS } from './dimension-level.js';
+import type { IndicatorValue, Origin } from './dimension-level.js';
+import { originShown } from './invented-values.js';
 import type { LevelChange } from './level-history.js';
 import { aged, wouldLower } from './profile.js';
 import type { DestinationReading, FlagEntry, ProfileSnapshot } from './profile.js';
@@ -32,7 +34,7 @@ class CountryListItem {
 export class CountryListView {
   @ApiProperty({ type: [CountryListItem] }) items!: CountryListItem[];
 }
-class IndicatorView implements IndicatorValue {
+class IndicatorView implements Omit<IndicatorValue, 'origin'> {
   @ApiProperty() indicator!: string;
   @ApiProperty() title!: string;
   @ApiProperty({ type: String, nullable: true, description: 'ISO 3166-2; null: the whole country' }) region!: string | null;
@@ -53,6 +55,12 @@ class IndicatorView implements IndicatorValue {
   @ApiProperty() fresh!: boolean;
   @ApiProperty() licence!: string;
   @ApiProperty() source!: string;
+  @ApiProperty({
+    enum: [...ORIGINS, 'invented'],
+    required: false,
+    description: "From the publisher's own file, transcribed from a copy, derived by calculation, or invented for a demonstration",
+  })
+  origin?: Origin | 'invented';
   @ApiProperty() importId!: string;
   @ApiProperty() checksum!: string;
   @ApiProperty({ required: false, description: 'true: analysts added this indicator; it can only raise the level' }) isAdded?: boolean;
@@ -169,6 +177,7 @@ export function countryView(
         indicators: indicatorsOf(read).map(
           ({ value: { countryThen: _countryThen, addedRule, ...value }, rule: indicator, staleOn, fresh, level: own }) => ({
             ...value,
+            ...originShown(value),
             ...(addedRule === undefined ? {} : { isAdded: true }),
             title: indicator.title,
             unit: indicator.unit,

@@ -8,14 +8,7 @@ import { canonicalJson } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
-import {
-  insertIndicatorValues,
-  lockProfiles,
-  markedUnconfirmed,
-  newestIndicators,
-  storeVersions,
-  unmarkUnconfirmed,
-} from './profile.queries.js';
+import { insertIndicatorValues, lockProfiles, markedUnconfirmed, storeVersions, unmarkUnconfirmed } from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { outlasts } from './region-override.js';
@@ -143,7 +136,7 @@ export class ProfileChangeService {
     const lowerings = await runningLowerings(tx, [...before.keys()], dayOf(at));
     if (lowerings.length === 0) return;
     const { destination } = (await this.rulebooks.inForce(tx)).content;
-    const newest = await newestIndicators(tx, [...new Set(lowerings.map(({ country }) => country))]);
+    const newest = await this.profiles.valuesInUse(tx, [...new Set(lowerings.map(({ country }) => country))], at);
     const figuresOf = (country: string) =>
       [before.get(country)?.indicators ?? [], newest.filter((value) => value.country === country)] as const;
     const outdated = lowerings.filter((lowering) => !outlasts(lowering, figuresOf(lowering.country), destination, dayOf(at)));

@@ -1,6 +1,7 @@
 import type { EvidenceRecord, Tri } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { IndicatorValue } from './dimension-level.js';
+import type { IndicatorValue, Origin } from './dimension-level.js';
+import { DEMONSTRATION } from './invented-values.js';
 import type { DatedProfile } from './level-history.js';
 import type { FlagEntry, ProfileSnapshot, RegionNote } from './profile.js';
 
@@ -59,20 +60,30 @@ export async function lockProfiles(tx: Tx, countries: readonly string[], at: Dat
   return new Map(rows.map(({ country, version }) => [country, version]));
 }
 
-/** Per country, region and indicator the value of the newest reference period, of several the one recorded last. */
-export async function newestIndicators(tx: Tx, countries: readonly string[]): Promise<(IndicatorValue & { country: string })[]> {
-  const rows = await tx.query<(Omit<IndicatorValue, 'countryThen'> & { country: string; countryThen: number | null })[]>(
+/** Per country, region and indicator the value of the newest reference period, of several the one recorded last. Real or invented, never both. */
+export async function newestIndicators(
+  tx: Tx,
+  countries: readonly string[],
+  kind: 'real' | 'invented' = 'real',
+): Promise<(IndicatorValue & { country: string })[]> {
+  const rows = await tx.query<
+    (Omit<IndicatorValue, 'countryThen' | 'origin'> & { country: string; countryThen: number | null; origin: Origin | null })[]
+  >(
     `SELECT v.*, CASE WHEN v.region IS NOT NULL THEN (SELECT max(c.value_number) FROM indicator_value c WHERE c.region IS NULL
          AND (c.country, c.indicator, c.reference_end, c.import_id) = (v.country, v.indicator, v."referenceEnd"::date, v."importId")) END AS "countryThen"
      FROM (SELECT DISTINCT ON (country, region, indicator) country, region, indicator, coalesce(to_jsonb(value_number), to_jsonb(value_class)) AS value,
-            publisher, edition, reference_period AS "referencePeriod", reference_end::text AS "referenceEnd", licence, source,
+            publisher, edition, reference_period AS "referencePeriod", reference_end::text AS "referenceEnd", licence, source, origin,
             import_id AS "importId", checksum
-     FROM indicator_value WHERE country = ANY($1)
+     FROM indicator_value WHERE country = ANY($1) AND (publisher = $2) = $3
      ORDER BY country, region NULLS FIRST, indicator, reference_end DESC, indicator_value_id DESC) v
      ORDER BY country, region NULLS FIRST, indicator`,
-    [countries],
+    [countries, DEMONSTRATION, kind === 'invented'],
   );
-  return rows.map(({ countryThen, ...value }) => (countryThen === null ? value : { ...value, countryThen }));
+  return rows.map(({ countryThen, origin, ...value }) => ({
+    ...value,
+    ...(countryThen === null ? {} : { countryThen }),
+    ...(origin === null ? {} : { origin }),
+  }));
 }
 
 /**
@@ -160,9 +171,9 @@ export async function insertIndicatorValues(tx: Tx, values: readonly NewIndicato
   const column = (pick: (value: NewIndicatorValue) => unknown): unknown[] => values.map(pick);
   await tx.query(
     `INSERT INTO indicator_value (country, region, indicator, value_number, value_class, unit, direction, publisher, edition, reference_period,
-       reference_end, licence, source, import_id, checksum, recorded_by, recorded_at)
-     SELECT *, $16, $17::timestamptz FROM unnest($1::text[], $2::text[], $3::text[], $4::float8[], $5::text[], $6::text[], $7::text[], $8::text[], $9::text[],
-       $10::text[], $11::date[], $12::text[], $13::text[], $14::uuid[], $15::text[])`,
+       reference_end, licence, source, import_id, checksum, origin, recorded_by, recorded_at)
+     SELECT *, $17, $18::timestamptz FROM unnest($1::text[], $2::text[], $3::text[], $4::float8[], $5::text[], $6::text[], $7::text[], $8::text[], $9::text[],
+       $10::text[], $11::date[], $12::text[], $13::text[], $14::uuid[], $15::text[], $16::text[])`,
     [
       column(({ country }) => country),
       column(({ region }) => region),
@@ -179,6 +190,7 @@ export async function insertIndicatorValues(tx: Tx, values: readonly NewIndicato
       column(({ source }) => source),
       column(({ importId }) => importId),
       column(({ checksum }) => checksum),
+      column(({ origin }) => origin ?? null),
       by,
       at,
     ],

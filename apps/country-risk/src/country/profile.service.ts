@@ -1,22 +1,33 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, Optional } from '@nestjs/common';
 import { addDays, dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { LRUCache } from 'lru-cache';
+import { CountryRiskConfig } from '../country-risk.config.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { withAddedRules } from './added-indicator.js';
 import { addedIndicators } from './added-indicator.queries.js';
+import { RulebookService } from '../rulebook/rulebook.service.js';
+import type { IndicatorValue } from './dimension-level.js';
+import { withGapsFilled } from './invented-values.js';
 import { KEPT_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { DestinationReading, ProfileSnapshot } from './profile.js';
 import { standingOverrides } from './region-override.queries.js';
 import { flagEntries, newestIndicators, profileVersions, regionNotes, snapshotsOf, versionAt } from './profile.queries.js';
 
 const MOST_READINGS = 200;
+type CountryValue = IndicatorValue & { country: string };
 
 /** Profiles of destinations by version. Versions never change, so they are kept in memory once read. */
 @Injectable()
 export class ProfileService {
   private readonly snapshots = new LRUCache<string, ProfileSnapshot>({ max: 2_000 });
   private readonly readings = new WeakMap<ProfileSnapshot, Map<string, DestinationReading>>();
+
+  constructor(
+    private readonly rulebooks: RulebookService,
+    // The replay command has no service settings, and composes no profile.
+    @Optional() private readonly config?: CountryRiskConfig,
+  ) {}
 
   /** Profiles committed now. A country nobody has entered anything for has the profile `unknown`, version 0. */
   async current(tx: Tx, countries: readonly string[]): Promise<Map<string, ProfileSnapshot>> {
@@ -51,10 +62,28 @@ export class ProfileService {
     return this.version(tx, country, (await versionAt(tx, country, at)) ?? 0);
   }
 
+  /** The newest real value of each indicator, fresh or stale. */
+  realValues(tx: Tx, countries: readonly string[]): Promise<CountryValue[]> {
+    return newestIndicators(tx, countries);
+  }
+
+  /** The values that count at an instant. Invented ones count only in a demonstration. */
+  async valuesInUse(tx: Tx, countries: readonly string[], at: Date): Promise<CountryValue[]> {
+    const real = await this.realValues(tx, countries);
+    if (this.config?.COUNTRY_RISK_DEMONSTRATION !== 'true') return real;
+    const invented = await newestIndicators(tx, countries, 'invented');
+    if (invented.length === 0) return real;
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    return [...new Set(countries)].flatMap((code) => {
+      const isOwn = ({ country }: CountryValue): boolean => country === code;
+      return withGapsFilled(real.filter(isOwn), invented.filter(isOwn), destination, dayOf(at));
+    });
+  }
+
   /** What the profiles would be made of now, whatever version is stored. */
   async compose(tx: Tx, countries: readonly string[], at: Date): Promise<ProfileSnapshot[]> {
     const since = addDays(dayOf(at), -KEPT_DAYS);
-    const indicators = await newestIndicators(tx, countries);
+    const indicators = await this.valuesInUse(tx, countries, at);
     const added = await addedIndicators(tx);
     const flags = await flagEntries(tx, countries, since);
     const notes = await regionNotes(tx, countries, since);

@@ -8,7 +8,7 @@ import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
 import { isWarnedSince, timingOfOverride, UNKNOWN_DESTINATION, wouldLower } from './profile.js';
-import { lockProfiles, newestIndicators, regionNotes } from './profile.queries.js';
+import { lockProfiles, regionNotes } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { isStepBelow, readRegion } from './region-override.js';
 import {
@@ -196,7 +196,7 @@ export class RegionOverrideService {
     today: string,
   ): Promise<{ isOneStep: boolean; hasNote: boolean }> {
     const { destination } = (await this.rulebooks.inForce(tx)).content;
-    const figures = readRegion(await newestIndicators(tx, [country]), [], destination, today, region);
+    const figures = readRegion(await this.versions.valuesInUse(tx, [country], this.clock.now()), [], destination, today, region);
     const dated = await favourableNoteDay(tx, noteId, country, region);
     // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
     const isRecent = dated !== undefined && dated >= addDays(from, -LOWERED.noteDays);

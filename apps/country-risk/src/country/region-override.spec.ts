@@ -10,6 +10,7 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
 import pg from 'pg';
 import request from 'supertest';
+import { importInform2025 } from '../../test/inform-2025.js';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
@@ -211,9 +212,11 @@ describe('over HTTP', () => {
       DATABASE_URL: database.url('country_risk_app'),
       AMQP_URL: vhost.url,
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
+      COUNTRY_RISK_SNAPSHOT: 'false',
       AUDIT_KEY_FILE: testAuditKeyFile(),
     });
     app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    await importInform2025(app);
     await declareTopology(vhost.url);
     probe = await Probe.open(vhost.url);
   });

@@ -280,8 +280,10 @@ CREATE TABLE indicator_value (
   checksum text NOT NULL,
   recorded_at timestamp with time zone NOT NULL,
   recorded_by text NOT NULL,
+  origin text,
   CONSTRAINT indicator_value_direction CHECK (direction = ANY (ARRAY['higher-is-worse'::text, 'higher-is-better'::text])),
   CONSTRAINT indicator_value_is_one CHECK ((value_number IS NULL) <> (value_class IS NULL)),
+  CONSTRAINT indicator_value_origin CHECK (origin = ANY (ARRAY['original'::text, 'transcribed'::text, 'derived'::text])),
   CONSTRAINT indicator_value_pkey PRIMARY KEY (indicator_value_id)
 );
 CREATE INDEX indicator_value_newest ON indicator_value USING btree (country, indicator, reference_end DESC, indicator_value_id DESC);

@@ -104,6 +104,7 @@ describe('impact', () => {
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       AUDIT_KEY_FILE: testAuditKeyFile(),
       COUNTRY_RISK_DEMONSTRATION: 'true',
+      COUNTRY_RISK_SNAPSHOT: 'false',
     });
     app = await createService(countryRiskOptions(config), [[Clock, clock]]);
     db = new pg.Client({ connectionString: database.superUrl });

@@ -1,4 +1,5 @@
 import type { IndicatorValue } from '../country/dimension-level.js';
+import { isInvented } from '../country/invented-values.js';
 import type { ParsedValue } from './import-format.js';
 
 export interface ValueDifference {
@@ -34,7 +35,7 @@ export function diffEditions(
         ...(value.addedRule === undefined ? {} : { title: value.addedRule.title }),
         from: known === undefined ? null : { value: known.value, edition: known.edition, referenceEnd: known.referenceEnd },
         to: { value: value.value, edition, referenceEnd },
-        older: known !== undefined && known.referenceEnd > referenceEnd,
+        older: known !== undefined && !isInvented(known) && known.referenceEnd > referenceEnd,
       },
     ];
   });

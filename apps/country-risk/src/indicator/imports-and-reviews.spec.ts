@@ -1,3 +1,4 @@
+import { importInform2025 } from '../../test/inform-2025.js';
 import { onRecord, RunningService } from '../../test/running-service.js';
 
 const TABLE = 'country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source\n';
@@ -8,6 +9,7 @@ describe('imports and the returns they touch', () => {
   let service: RunningService;
   beforeAll(async () => {
     service = await RunningService.start();
+    await importInform2025(service.app);
   });
   afterAll(() => service.stop());
 

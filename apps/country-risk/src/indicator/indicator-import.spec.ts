@@ -6,6 +6,7 @@ import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost 
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { importInform2025 } from '../../test/inform-2025.js';
 import writeXlsxFile from 'write-excel-file/node';
 import { MAIN, sheets, workbook } from '../../test/inform-sheets.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
@@ -30,8 +31,10 @@ describe('over HTTP', () => {
       AUDIT_KEY_FILE: testAuditKeyFile(),
       AMQP_URL: vhost.url,
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
+      COUNTRY_RISK_SNAPSHOT: 'false',
     });
     app = await createService(countryRiskOptions(config), [[Clock, new AdjustableClock('2026-02-01T00:00:00Z')]]);
+    await importInform2025(app);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();
   });
@@ -69,7 +72,7 @@ describe('over HTTP', () => {
         .set({ authorization: `Bearer ${await issuer.token('ana.analyst')}` })
     ).body;
 
-  test('the embedded edition is there from the first start, fresh in its time, and only its three indicators', async () => {
+  test('an INFORM edition alone makes three dimensions known', async () => {
     const body = await country('AF');
     expect(
       body.dimensions

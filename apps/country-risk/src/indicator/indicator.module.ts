@@ -4,6 +4,7 @@ import { CountryEventModule } from '../country-event/country-event.module.js';
 import { ImpactModule } from '../impact/impact.module.js';
 import { ReviewModule } from '../review/review.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
+import { DemonstrationService } from './demonstration.service.js';
 import { EmbeddedLoader } from './embedded.loader.js';
 import { ImportJobController } from './import-job.controller.js';
 import { ImportJobService } from './import-job.service.js';
@@ -14,6 +15,7 @@ import { IndicatorImportService } from './indicator-import.service.js';
 import { IndicatorWatchService } from './indicator-watch.service.js';
 import { IndicatorWatchWorker } from './indicator-watch.worker.js';
 import { ReadingService } from './reading.service.js';
+import { SnapshotService } from './snapshot/snapshot.service.js';
 import { SourcesService } from './sources.service.js';
 
 @Module({
@@ -25,6 +27,8 @@ import { SourcesService } from './sources.service.js';
     ImportJobService,
     IndicatorImportService,
     IndicatorEntryService,
+    SnapshotService,
+    DemonstrationService,
     EmbeddedLoader,
     IndicatorWatchService,
     IndicatorWatchWorker,

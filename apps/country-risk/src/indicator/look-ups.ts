@@ -1,4 +1,5 @@
 import { addDays } from '@safeguard/contracts';
+import { isInvented } from '../country/invented-values.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import type { ParsedEdition, ParsedValue } from './import-format.js';
 
@@ -23,7 +24,9 @@ export function lookUps(
   const isRecent = (country: string): boolean =>
     profiles
       .get(country)
-      ?.indicators.some((value) => value.indicator === indicator && value.region === null && value.referenceEnd > since) === true;
+      ?.indicators.some(
+        (value) => value.indicator === indicator && value.region === null && value.referenceEnd > since && !isInvented(value),
+      ) === true;
   const countries = new Set([...profiles.keys(), ...flags.map(({ country }) => country)]);
   return [...countries]
     .filter((country) => !isRecent(country))

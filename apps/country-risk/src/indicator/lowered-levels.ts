@@ -1,5 +1,6 @@
 import type { IndicatorValue } from '../country/dimension-level.js';
 import { worst } from '../country/dimension-level.js';
+import { isInvented } from '../country/invented-values.js';
 import { ELSEWHERE } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { readRegion } from '../country/region-override.js';
@@ -29,7 +30,8 @@ export function loweredLevels(
 ): LoweredLevel[] {
   const newest = new Map<string, IndicatorValue>();
   for (const value of [...indicators, ...values]) {
-    if (value.referenceEnd >= (newest.get(keyOf(value))?.referenceEnd ?? '')) newest.set(keyOf(value), value);
+    const known = newest.get(keyOf(value));
+    if (known === undefined || isInvented(known) || value.referenceEnd >= known.referenceEnd) newest.set(keyOf(value), value);
   }
   const next = [...newest.values()];
   const loweredIn = (region: string | null): LoweredLevel[] => {

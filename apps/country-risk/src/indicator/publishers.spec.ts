@@ -6,6 +6,7 @@ import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost,
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { importInform2025 } from '../../test/inform-2025.js';
 import { damagesOf } from '../../test/damages.js';
 import { csvOf, SAMPLE_TABLES } from '../../test/sample-files.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
@@ -36,8 +37,10 @@ describe('imports of publishers', () => {
       AUDIT_KEY_FILE: testAuditKeyFile(),
       AMQP_URL: vhost.url,
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
+      COUNTRY_RISK_SNAPSHOT: 'false',
     });
     app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    await importInform2025(app);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();
   });

@@ -3,9 +3,12 @@ import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { CountryRiskConfig } from '../country-risk.config.js';
+import { isInvented } from '../country/invented-values.js';
 import { staleOn } from '../country/staleness.js';
 import { ProfileService } from '../country/profile.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
+import { refused } from './import-format.js';
 import type { ParsedEdition } from './import-format.js';
 import { indicatorRules } from './indicator-value.js';
 import { readFile } from './source/read-file.loader.js';
@@ -31,6 +34,7 @@ export class ReadingService {
     private readonly profiles: ProfileService,
     private readonly sources: SourcesService,
     private readonly clock: Clock,
+    private readonly config: CountryRiskConfig,
   ) {}
 
   async read(
@@ -79,6 +83,8 @@ export class ReadingService {
         onProgress({ rows, bytes: size });
       },
     );
+    if (this.config.COUNTRY_RISK_DEMONSTRATION !== 'true' && parsed.values.some(isInvented))
+      throw refused('file', 'invented', 'holds invented values (publisher "demonstration"), which count only in demonstration mode');
     return { parsed, checksum: hash.digest('hex') };
   }
 }

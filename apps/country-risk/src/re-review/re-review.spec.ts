@@ -2,6 +2,7 @@ import { messageOf, ReturnReopened } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import request from 'supertest';
 import { baselineEvidence, until } from '@safeguard/testing';
+import { importInform2025 } from '../../test/inform-2025.js';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { holdProfiles } from '../country/settlement.queries.js';
 import { RenewalService } from '../review/renewal.service.js';
@@ -16,6 +17,7 @@ import { ComparisonService } from './comparison.service.js';
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start();
+  await importInform2025(service.app);
 });
 afterAll(() => service.stop());
 

@@ -3,6 +3,7 @@ import { DESTINATION_LEVELS, EVIDENCE_KINDS, FACTS, INDIVIDUAL_LEVELS, OVERALL_L
 import { indicatorsOf } from '../country/added-indicator.js';
 import { IsUUID } from 'class-validator';
 import type { Atom, Decision } from '@safeguard/rules';
+import { originShown } from '../country/invented-values.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { ReadReview } from './replay.service.js';
 import type { ReviewOfCase } from './review-of-case.js';
@@ -180,6 +181,7 @@ export function judgedView(shown: ShownReview): Readonly<JudgedView> {
         level: read.level,
         indicators: indicatorsOf(read).map(({ value: { addedRule, ...value }, staleOn, fresh, level }) => ({
           ...value,
+          ...originShown(value),
           ...(addedRule === undefined ? {} : { isAdded: true, title: addedRule.title }),
           ...{ staleOn, fresh, level },
         })),

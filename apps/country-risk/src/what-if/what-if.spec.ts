@@ -40,6 +40,7 @@ describe('asking the rulebook', () => {
       AMQP_URL: vhost.url,
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       COUNTRY_RISK_DEMONSTRATION: 'true',
+      COUNTRY_RISK_SNAPSHOT: 'false',
       COUNTRY_RISK_AUTHORITY_STATES: JSON.stringify({ 'authority-south': 'IT' }),
     });
     app = await createService(countryRiskOptions(config), [[Clock, new AdjustableClock(`${TODAY}T09:00:00Z`)]]);

@@ -59,6 +59,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-43', 'high', 'operator', '4', 'monitor'], // ours
   ['AL-44', 'high', 'monitor', '1w', 'oversight-body'], // ours
   ['AL-45', 'warning', 'officer', '2w', 'monitor'], // ours
+  ['AL-46', 'high', 'operator', '1w', 'monitor'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

@@ -347,6 +347,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 2 },
     escalatesTo: 'monitor',
   },
+  'AL-46': {
+    trigger: 'invented data from a demonstration no longer counts',
+    severity: 'high',
+    audience: ['operator'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

@@ -1,5 +1,5 @@
 import { COUNTRIES } from '@safeguard/contracts';
-import { NO_COUNTRIES, replaced, survivors, truncations, WHOLE } from '../../../test/document-damages.js';
+import { replaced, survivors, truncations, WHOLE } from '../../../test/document-damages.js';
 import type { Spoil } from '../../../test/document-damages.js';
 import { readAs } from '../../../test/read-source.js';
 import { csvOf } from '../../../test/sample-files.js';
