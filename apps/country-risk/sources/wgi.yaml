@@ -55,5 +55,6 @@ values:
     direction: higher-is-better
     unit: percentile
 checks:
+  - { kind: one-of, column: indicator, values: [va, pv, ge, rq, rl, cc] }
   # A rank outside its own margin of error stands in the wrong column.
   - { kind: between, column: rank, lower: lower, upper: upper }

@@ -115,6 +115,17 @@ function between({ column, lower, upper }: Extract<CheckRule, { kind: 'between' 
   };
 }
 
+/** For a column that selects rows: a misspelt selector would otherwise drop its row without a message. */
+function oneOf({ column, values }: Extract<CheckRule, { kind: 'one-of' }>): RowCheck {
+  return {
+    row(row) {
+      const text = row.text(column) ?? '';
+      return values.includes(text) ? [] : [problem(row, column, `${shown(text)} must be one of ${values.join(', ')}`, 'class')];
+    },
+    end: () => [],
+  };
+}
+
 /** One analyst fills in a table and applies it: by a region's own value they would lower the region alone, which takes two. */
 function noRegion({ column }: Extract<CheckRule, { kind: 'no-region' }>): RowCheck {
   return {
@@ -143,6 +154,8 @@ export function checksOf(rules: readonly CheckRule[], sheets: OtherSheets, missi
         return orderedClasses(rule);
       case 'between':
         return between(rule);
+      case 'one-of':
+        return oneOf(rule);
       case 'no-region':
         return noRegion(rule);
       default:

@@ -42,6 +42,11 @@ describe('World Bank estimates', () => {
     expect(problem?.detail).toMatch(/wgi-control-of-corruption has 171 estimates for 2025.*all economies/);
   });
 
+  test('a misspelt indicator is refused, because dropping its row would shift every rank', async () => {
+    const problems = await refusalOf(read(ALL.with(3, ALL[3]!.with(2, 'PV'))));
+    expect(problems).toMatchObject([{ pointer: 'row 5, indicator', detail: '"PV" must be one of va, pv, ge, rq, rl, cc' }]);
+  });
+
   function workbookOf(names: string[], padding = ''): Buffer {
     const header = [
       'Economy (code)',

@@ -164,4 +164,5 @@ export type CheckRule =
   | { readonly kind: 'geometric-mean'; readonly column: string; readonly of: readonly string[]; readonly tolerance: number }
   | { readonly kind: 'ordered-classes'; readonly column: string; readonly by: string; readonly order: readonly string[] }
   | { readonly kind: 'between'; readonly column: string; readonly lower: string; readonly upper: string }
+  | { readonly kind: 'one-of'; readonly column: string; readonly values: readonly string[] }
   | { readonly kind: 'no-region'; readonly column: string };
