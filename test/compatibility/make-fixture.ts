@@ -1,4 +1,5 @@
 /** Stores a small installation through the public API and writes it to FIXTURE_FOLDER. See format-1/README.md. */
+import { ED25519, encodeVerifierKey, verifierKey } from '@safeguard/audit';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { Browser, DATABASE_ROLES, SoftwareAuthenticator, until } from '@safeguard/testing';
@@ -8,7 +9,6 @@ import { createPublicKey } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ED25519, encodeVerifierKey, verifierKey } from '../../libs/audit/src/note/verifier-key.js';
 import { agreedToHandover, baselineCase, caseOf, confirmed, dayFrom, flightToTirana, inState, ready, registered } from '../e2e/cases.js';
 import { form, join as acceptInvitation, questionOf } from '../e2e/invited.js';
 import { Mesh } from '../e2e/mesh.js';

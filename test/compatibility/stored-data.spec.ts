@@ -1,8 +1,5 @@
+import { DatabaseSource, parseVerifierKey, readSigned, verifyLog } from '@safeguard/audit';
 import type { DatabaseService } from '@safeguard/testing';
-import { parseVerifierKey } from '../../libs/audit/src/note/verifier-key.js';
-import { readSigned } from '../../libs/audit/src/verify/check-checkpoint.js';
-import { DatabaseSource } from '../../libs/audit/src/verify/database-source.js';
-import { verifyLog } from '../../libs/audit/src/verify/verify-log.js';
 import { baselineCase, caseOf, inState, registered } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { StoredInstallation } from './stored-installation.js';

@@ -5,3 +5,7 @@ export { changedRecords } from './verify/case-record.js';
 
 /** The audit log's tables, functions and triggers. Each service adds its own policies and grants for `audit_entry`. */
 export const AUDIT_SQL: URL = new URL('./database/', import.meta.url);
+export { ED25519, encodeVerifierKey, parseVerifierKey, verifierKey } from './note/verifier-key.js';
+export { readSigned } from './verify/check-checkpoint.js';
+export { DatabaseSource } from './verify/database-source.js';
+export { verifyLog } from './verify/verify-log.js';
