@@ -1,19 +1,12 @@
 import { totalmem } from 'node:os';
 
-const OF_THE_FULL_RUN = [
-  // Each starts a mesh and a browser of its own, for screens that approve nothing and whose services are tested in every run.
-  '<rootDir>/test/browser/(colleagues|support)\\.spec\\.ts',
-  // These start servers of their own, several times.
-  '<rootDir>/test/faults/leaderless-queue\\.spec\\.ts',
-  '<rootDir>/test/bench/',
-];
-
 // One configuration for unit, integration, end-to-end and fault tests; `npm test` picks by path.
 export default {
   testEnvironment: '<rootDir>/test/runner/environment.mjs',
   roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/test', '<rootDir>/deploy'],
   testMatch: ['**/*.spec.ts', '**/*.e2e-spec.ts'],
-  testPathIgnorePatterns: process.env.TEST_FULL === '1' ? [] : OF_THE_FULL_RUN,
+  // `*.full.spec.ts` files run in `npm run test:full` only.
+  testPathIgnorePatterns: process.env.TEST_FULL === '1' ? [] : ['\\.full\\.(e2e-)?spec\\.ts$'],
   testSequencer: '<rootDir>/test/runner/sequencer.mjs',
   transform: {},
   runtime: '<rootDir>/test/runner/runtime.mjs',

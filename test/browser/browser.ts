@@ -121,11 +121,6 @@ export class ConsoleInBrowser {
   }
 }
 
-/** Registers a test for TEST_FULL=1 alone: the services behind it are tested in every run. */
-export const inFullRun = ((...args: Parameters<typeof test>) => {
-  if (process.env['TEST_FULL'] === '1') test(...args);
-}) as typeof test;
-
 /** How often each page was looked at. */
 const looks = new WeakMap<Page, number>();
 

@@ -6,6 +6,7 @@ export * from './database.js';
 export * from './dump.js';
 export * from './empty-tables.js';
 export * from './entities.js';
+export * from './full-run.js';
 export * from './issuer.js';
 export * from './kept-alive.js';
 export * from './local-issuer.js';

@@ -7,7 +7,7 @@ import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import type { Route } from 'playwright-core';
 import { baselineCase, dayFrom, inState, ready, registered } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
-import { barriers, ConsoleInBrowser, inFullRun, show } from './browser.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { choose, inLongList, saying } from './hands.js';
 import { findsNothing, LOOKS } from './looking.js';
 import { pagesWithoutAccount } from './without-account.js';
@@ -479,82 +479,78 @@ describe('who gets in, who no longer does, and who is called, in the console', (
   });
 
   // Last: three weeks go by.
-  inFullRun(
-    'those outside the authority see whose case it is, its flight and papers, and take back their own mistakes',
-    async () => {
-      const { mesh } = consoles;
-      const caseRef = await ready(mesh);
-      const path = `/returns/${caseRef}`;
-      const post = async (to: string, body: object, by: DemoUserName = 'olga.officer') =>
-        expect((await mesh.send(by, 'post', `/api${to}`, body, 1)).body).not.toHaveProperty('detail');
-      const reasons = 'It was meant for the case of her cousin.';
-      await post(`${path}/decision`, { outcome: 'approve', reasons });
-      const day = dayFrom(mesh, 21);
-      const leg = {
-        ...{ from: 'VIE', fromCountry: 'AT', to: 'TIA', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 124' },
-        ...{ departsLocal: `${day}T18:00`, departsZone: 'UTC', arrivesLocal: `${day}T20:00`, arrivesZone: 'UTC' },
-        contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
-      };
-      await post('/journeys', { legs: [leg], returns: [caseRef] });
-      for (const user of ['rita.representative', 'konrad.counsellor'])
-        await post(`${path}/access`, { userId: `${mesh.signInIssuer}|${user}`, role: user.split('.')[1] });
+  test('those outside the authority see whose case it is, its flight and papers, and take back their own mistakes', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const path = `/returns/${caseRef}`;
+    const post = async (to: string, body: object, by: DemoUserName = 'olga.officer') =>
+      expect((await mesh.send(by, 'post', `/api${to}`, body, 1)).body).not.toHaveProperty('detail');
+    const reasons = 'It was meant for the case of her cousin.';
+    await post(`${path}/decision`, { outcome: 'approve', reasons });
+    const day = dayFrom(mesh, 21);
+    const leg = {
+      ...{ from: 'VIE', fromCountry: 'AT', to: 'TIA', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 124' },
+      ...{ departsLocal: `${day}T18:00`, departsZone: 'UTC', arrivesLocal: `${day}T20:00`, arrivesZone: 'UTC' },
+      contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+    };
+    await post('/journeys', { legs: [leg], returns: [caseRef] });
+    for (const user of ['rita.representative', 'konrad.counsellor'])
+      await post(`${path}/access`, { userId: `${mesh.signInIssuer}|${user}`, role: user.split('.')[1] });
 
-      const counsellor = await consoles.at('konrad.counsellor', path);
-      const tell = counsellor.getByRole('button', { name: saying('oversight:told') });
-      await tell.click();
-      const told = counsellor.getByRole('form', { name: 'The person was told' });
-      await told.getByLabel('In which language was it explained?').selectOption('Albanian');
-      await told.getByLabel('They understood it').check();
-      await told.getByRole('button', { name: 'Record it' }).click();
-      const untell = counsellor.getByRole('button', { name: 'Take back', exact: true });
-      await untell.click();
-      await counsellor.getByLabel('Say what happened, and why').fill(reasons);
-      await untell.click();
-      await untell.waitFor({ state: 'detached' });
-      await tell.waitFor();
-      expect(await counsellor.getByRole('region', { name: /^(Journey|Documents)$/ }).count()).toBe(0);
+    const counsellor = await consoles.at('konrad.counsellor', path);
+    const tell = counsellor.getByRole('button', { name: saying('oversight:told') });
+    await tell.click();
+    const told = counsellor.getByRole('form', { name: 'The person was told' });
+    await told.getByLabel('In which language was it explained?').selectOption('Albanian');
+    await told.getByLabel('They understood it').check();
+    await told.getByRole('button', { name: 'Record it' }).click();
+    const untell = counsellor.getByRole('button', { name: 'Take back', exact: true });
+    await untell.click();
+    await counsellor.getByLabel('Say what happened, and why').fill(reasons);
+    await untell.click();
+    await untell.waitFor({ state: 'detached' });
+    await tell.waitFor();
+    expect(await counsellor.getByRole('region', { name: /^(Journey|Documents)$/ }).count()).toBe(0);
 
-      await post(`${path}/stop`, { reasons }, 'mona.monitor');
-      const lawyer = await consoles.at('rita.representative', path);
-      const journey = lawyer.getByRole('region', { name: 'Journey', exact: true });
-      await journey.getByRole('button').click();
-      await journey.getByText('+1 555 0100').waitFor();
-      await lawyer.getByLabel('Record a document').selectOption('EV-11');
-      await lawyer.getByLabel('What does the document say?').selectOption('favourable');
-      await lawyer.getByLabel('I wrote it myself').check();
-      await lawyer.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
-      await lawyer
-        .locator('input[type=file]')
-        .setInputFiles({ name: 'advice.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n'.padEnd(4_000)) });
-      await lawyer.getByRole('button', { name: 'Save the document' }).click();
-      const papers = lawyer.getByRole('region', { name: 'Documents', exact: true });
-      const scan = papers.getByRole('link', { name: 'advice.pdf' });
-      expect(await lawyer.evaluate(async (href) => (await fetch(String(href))).status, await scan.getAttribute('href'))).toBe(200);
-      // Of all the papers hers alone has a button.
-      await papers.getByRole('button', { name: 'Take back' }).click();
-      await papers.getByLabel('Why does this document not count?').fill(reasons);
-      expect(await barriers(lawyer)).toEqual([]);
-      await papers.getByRole('button', { name: 'Take back' }).click();
-      await scan.waitFor({ state: 'detached' });
+    await post(`${path}/stop`, { reasons }, 'mona.monitor');
+    const lawyer = await consoles.at('rita.representative', path);
+    const journey = lawyer.getByRole('region', { name: 'Journey', exact: true });
+    await journey.getByRole('button').click();
+    await journey.getByText('+1 555 0100').waitFor();
+    await lawyer.getByLabel('Record a document').selectOption('EV-11');
+    await lawyer.getByLabel('What does the document say?').selectOption('favourable');
+    await lawyer.getByLabel('I wrote it myself').check();
+    await lawyer.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
+    await lawyer
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'advice.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n'.padEnd(4_000)) });
+    await lawyer.getByRole('button', { name: 'Save the document' }).click();
+    const papers = lawyer.getByRole('region', { name: 'Documents', exact: true });
+    const scan = papers.getByRole('link', { name: 'advice.pdf' });
+    expect(await lawyer.evaluate(async (href) => (await fetch(String(href))).status, await scan.getAttribute('href'))).toBe(200);
+    // Of all the papers hers alone has a button.
+    await papers.getByRole('button', { name: 'Take back' }).click();
+    await papers.getByLabel('Why does this document not count?').fill(reasons);
+    expect(await barriers(lawyer)).toEqual([]);
+    await papers.getByRole('button', { name: 'Take back' }).click();
+    await scan.waitFor({ state: 'detached' });
 
-      const monitor = await consoles.at('mona.monitor', path);
-      await monitor.getByText('Return Authority North', { exact: true }).waitFor();
-      await monitor.getByText('XX 124').waitFor();
-      expect(await monitor.getByText(saying('journey:receiver')).count()).toBe(0);
-      for (const grounds of ['The family has been threatened again.', 'The shelter has closed since the review.']) {
-        await monitor.getByRole('button', { name: 'Lodge the objection' }).click();
-        await monitor.getByLabel('On what grounds?').fill(grounds);
-        await monitor.getByRole('button', { name: 'Lodge the objection' }).click();
-        await monitor.getByText(saying('oversight:object.done')).waitFor();
-      }
-      await monitor.getByRole('button', { name: 'Take the objection back' }).nth(1).waitFor();
-      await show(monitor, '/suspensions');
-      await monitor.getByRole('button', { name: 'Order a stop' }).click();
-      const offered = await monitor.getByLabel('Whose returns?').getAttribute('list');
-      expect(await monitor.locator(`#${String(offered)} [value=authority-north]`).textContent()).toBe('Return Authority North');
-    },
-    300_000,
-  );
+    const monitor = await consoles.at('mona.monitor', path);
+    await monitor.getByText('Return Authority North', { exact: true }).waitFor();
+    await monitor.getByText('XX 124').waitFor();
+    expect(await monitor.getByText(saying('journey:receiver')).count()).toBe(0);
+    for (const grounds of ['The family has been threatened again.', 'The shelter has closed since the review.']) {
+      await monitor.getByRole('button', { name: 'Lodge the objection' }).click();
+      await monitor.getByLabel('On what grounds?').fill(grounds);
+      await monitor.getByRole('button', { name: 'Lodge the objection' }).click();
+      await monitor.getByText(saying('oversight:object.done')).waitFor();
+    }
+    await monitor.getByRole('button', { name: 'Take the objection back' }).nth(1).waitFor();
+    await show(monitor, '/suspensions');
+    await monitor.getByRole('button', { name: 'Order a stop' }).click();
+    const offered = await monitor.getByLabel('Whose returns?').getAttribute('list');
+    expect(await monitor.locator(`#${String(offered)} [value=authority-north]`).textContent()).toBe('Return Authority North');
+  }, 300_000);
 
   test('one paper for several cases says whom it concerns, whose it is and until when, and waits until a change is read', async () => {
     const { mesh } = consoles;

@@ -1,0 +1,7 @@
+/** True in `npm run test:full`, which also runs every `*.full.spec.ts` file. */
+export const FULL_RUN = process.env['TEST_FULL'] === '1';
+
+/** Registers a test for `npm run test:full` only. Not `test.skip`: the test command counts a skipped test as failed. */
+export function inFullRun(...args: Parameters<typeof test>): void {
+  if (FULL_RUN) test(...args);
+}

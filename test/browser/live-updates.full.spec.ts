@@ -1,0 +1,459 @@
+import { randomUUID } from 'node:crypto';
+import type { DemoUserName } from '@safeguard/identity';
+import { SIGNED, until } from '@safeguard/testing';
+import type { Page } from 'playwright-core';
+import { baselineCase, caseOf, dayFrom, ready, requestFor, somebody, takenAway } from '../e2e/cases.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
+import { saying } from './hands.js';
+import { legsTo } from './support-cases.js';
+
+/** A browser without a screen takes every tab for the one in front. */
+const hide = (page: Page, isHidden = true) =>
+  page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'))`);
+
+describe('what an open page shows', () => {
+  let consoles: ConsoleInBrowser;
+  beforeAll(async () => {
+    consoles = await ConsoleInBrowser.start();
+  });
+  afterAll(() => consoles.stop());
+  afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
+
+  describe('an approved return of a mother and child', () => {
+    const reasons = 'Every safeguard is satisfied and support is confirmed.';
+    let caseRef: string;
+    async function done(user: DemoUserName, what: string, body: object): Promise<void> {
+      const { revision } = (await caseOf(consoles.mesh, caseRef)).body;
+      const answer = await consoles.mesh.send(user, 'post', `/api/returns/${caseRef}/${what}`, body, revision as number);
+      if (answer.status >= 300) throw new Error(`${what}: ${JSON.stringify(answer.body)}`);
+    }
+    beforeAll(async () => {
+      const { mesh } = consoles;
+      const alone = baselineCase(mesh) as { persons: object[]; evidence: object[] };
+      const known = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return' };
+      const child = { role: 'accompanying', relation: 'child', ageBand: '0-11', ...known, identity: somebody(dayFrom(mesh, -2_000)) };
+      const paper = { kind: 'EV-18', issuerRole: 'panel', basis: 'shown', outcome: 'favourable', validFrom: dayFrom(mesh, 0) };
+      caseRef = await ready(mesh, { ...alone, persons: [...alone.persons, child], evidence: [...alone.evidence, paper] });
+      await done('olga.officer', 'decision', { outcome: 'approve', reasons });
+      // In her session: the token of a test is of another issuer, and so of another account.
+      const senior = await consoles.at('sara.senior', '/nowhere');
+      const signature = {
+        path: `/api/returns/${caseRef}/second-approval`,
+        revision: String((await caseOf(mesh, caseRef)).body.revision),
+        reasons,
+      };
+      const status = await senior.evaluate(async ({ path, revision, ...body }) => {
+        const { csrfToken } = (await (await fetch('/auth/me')).json()) as { csrfToken: string };
+        const headers = {
+          'content-type': 'application/json',
+          'x-csrf-token': csrfToken,
+          'if-match': `"${revision}"`,
+          'idempotency-key': crypto.randomUUID(),
+        };
+        return (await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) })).status;
+      }, signature);
+      expect(status).toBe(200);
+    });
+
+    test('shows that the objection period waits for the guardian', async () => {
+      const page = await consoles.at('olga.officer', `/returns/${caseRef}/letter`);
+      const form = page.getByRole('form', { name: 'The person was told' });
+      const record = async () => {
+        await form.getByLabel('They understood it').check();
+        await form.getByRole('button', { name: 'Record it' }).click();
+      };
+      expect(await form.innerText()).toMatch(/begins: The person, The guardian.*mother or father travels with their own children/s);
+      await record();
+      await form.getByText(saying('papers:told.not-begun')).waitFor();
+      await form.getByText(/begins: The guardian$/).waitFor();
+      await form.getByLabel('The guardian').check();
+      await record();
+      await page.getByText(saying('papers:told.done')).waitFor();
+    });
+
+    test('does not let a signatory end a stop', async () => {
+      await done('mona.monitor', 'stop', { reasons: 'Her uncle waits at the airport.' });
+      const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+      const stopped = page.getByRole('region', { name: 'This return is stopped' });
+      expect(await stopped.innerText()).toContain('Another senior officer must');
+      expect(await stopped.getByRole('button').count()).toBe(0);
+    });
+  });
+
+  test('keeps a name offline only while the partner may see it', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const path = `/api/returns/${caseRef}`;
+    const { revision } = (await caseOf(mesh, caseRef)).body;
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `${path}/decision`,
+      { outcome: 'approve', reasons: 'Every safeguard is satisfied.' },
+      revision as number,
+    );
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.visit(`/auth/sign-in?return_to=/requests/${id}`, { width: 360 });
+    // Nothing depends on an event: none is sent to whoever is barred.
+    await page.addInitScript(`globalThis.EventSource = class {
+      addEventListener(kind, hear) { if (kind === 'heartbeat') hear({ data: '{"live":true,"seconds":3600}' }); }
+      close() {}
+    }`);
+    await page.clock.install();
+    await page.locator('[value="casper.caseworker"]').click();
+    await page.getByRole('button', { name: 'Show whom we meet' }).click();
+    const name = page.getByText('Name: Invented');
+    await name.waitFor();
+    const later = () => page.clock.fastForward(30_000);
+
+    await page.route('**/handover/extent', (route) => route.abort(), { times: 1 });
+    await later();
+    await later();
+    expect(await name.count()).toBe(1);
+
+    await mesh.send('mona.monitor', 'post', `${path}/stop`, { reasons: 'Wait.' });
+    await later();
+    await name.waitFor({ state: 'detached' });
+    await page.getByText(saying('refusals:handover-closed')).waitFor();
+    const reads = `SELECT FROM audit_entry WHERE subject = $1 AND action = 'handover.read' AND detail ->> 'outcome' = 'read'`;
+    expect(await mesh.rows('intake', reads, [caseRef])).toHaveLength(1);
+
+    const emergency = page.getByRole('button', { name: 'Open the name in an emergency' });
+    await emergency.click();
+    await page.getByLabel('What is happening, and why can it not wait?').fill('We hear that somebody is looking for her.');
+    await emergency.click();
+    await name.waitFor();
+    const word = { personRef: (await caseOf(mesh, caseRef)).body.persons[0].personRef, code: 'CN-02' };
+    expect((await mesh.send('olga.officer', 'post', `${path}/consents`, { ...word, given: false })).status).toBe(201);
+    // Also where it cannot be read anew, as when the sign-in is no longer fresh.
+    await page.route('**/emergency-access', () => undefined);
+    await later();
+    await name.waitFor({ state: 'detached' });
+    expect((await mesh.send('sara.senior', 'post', `${path}/consents`, { ...word, given: true, ...SIGNED })).status).toBe(201);
+
+    await takenAway(mesh, caseRef);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await name.waitFor();
+    const [partner] = await mesh.rows('reintegration-partner', 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1', [
+      caseRef,
+    ]);
+    await mesh.send('olga.officer', 'post', `/api/support-requests/${id}/bar`, partner);
+    await until(async () => (await mesh.get('carla.coordinator', `${path}/handover`)).status === 404);
+    await later();
+    await name.waitFor({ state: 'detached' });
+    await page.getByText(saying('refusals:not-found')).first().waitFor();
+    await page.context().close();
+  });
+
+  test('does not carry a notification over to the next decision', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const done = async (user: DemoUserName, what: string, body: object) =>
+      (await mesh.send(user, 'post', `/api/returns/${caseRef}/${what}`, body, (await caseOf(mesh, caseRef)).body.revision as number))
+        .status;
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied.' };
+    await done('olga.officer', 'decision', approval);
+    const { decidedAt } = (await mesh.get('olga.officer', `/api/returns/${caseRef}/letter?purpose=safeguard-review`)).body;
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}/letter`);
+    const understood = page.getByLabel('They understood it');
+    await understood.check();
+    await done('mona.monitor', 'stop', { reasons: 'Her uncle waits at the airport.' });
+    expect(await done('olga.officer', 'decision', { outcome: 'refuse', reasons: 'Her uncle waits at the airport.' })).toBeLessThan(300);
+    await page.getByRole('button', { name: 'Go on with this decision' }).click();
+    expect(await understood.isChecked()).toBe(false);
+    expect(
+      await done('olga.officer', 'notified', { told: ['person'], language: 'sq', understood: true, copyHandedOver: true, decidedAt }),
+    ).toBe(412);
+  });
+
+  test('shows the reasons for an earlier refusal', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const [path, { revision }] = [`/api/returns/${caseRef}`, (await caseOf(mesh, caseRef)).body];
+    await mesh.send('sara.senior', 'post', `${path}/decision`, { outcome: 'refuse', reasons: 'Her uncle waits at the airport.' }, revision);
+    expect((await mesh.send('olga.officer', 'patch', path, { addedServices: ['SV-03'] }, revision)).status).toBe(200);
+    const page = await consoles.at('omar.officer', `/returns/${caseRef}`);
+    await page.getByText(saying('case:decision.after-refusal')).waitFor();
+    await page.getByText('“Her uncle waits at the airport.”').first().waitFor();
+  });
+
+  test('reports a lost live connection and still shows a stop', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const page = await consoles.visit(`/auth/sign-in?return_to=/returns/${caseRef}`);
+    await page.route('**/api/alerts/stream', (route) => route.fulfill({ status: 429 }));
+    await page.clock.install();
+    await page.locator('[value="olga.officer"]').click();
+    await page.getByLabel('Approve the return').waitFor();
+    await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/stop`, { reasons: 'Her uncle waits at the airport.' });
+    await page.clock.fastForward(15_000);
+    const notice = page.getByText(saying('app:not-live'));
+    await notice.waitFor();
+    await page.getByText('Somebody stopped this return.').first().waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.unroute('**/api/alerts/stream');
+    await page.clock.fastForward(10_000);
+    await notice.waitFor({ state: 'detached' });
+    await page.context().close();
+  });
+
+  test('serves seven tabs and alerts a hidden one', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const first = await consoles.signIn('sara.senior', `/returns/${caseRef}`);
+    await first.getByLabel('Approve the return').waitFor();
+    await first.clock.install();
+    let last = first;
+    for (let tabs = 1; tabs < 7; tabs += 1) {
+      await hide(last);
+      last = await first.context().newPage();
+      await last.goto(new URL('/alerts', mesh.address).href);
+      await show(last, '/alerts');
+    }
+    await hide(last);
+    await last.evaluate(`localStorage.setItem('alert-sound', 'on');
+      OscillatorNode.prototype.stop = () => (globalThis.hasRung = true); undefined`);
+    const objection = { grounds: 'The family has been threatened again.' };
+    expect((await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, objection)).status).toBeLessThan(300);
+    await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/stop`, { reasons: 'Her uncle waits at the airport.' });
+    await until(async () => {
+      await last.clock.fastForward(1_000);
+      return last.evaluate<boolean>("'hasRung' in globalThis");
+    });
+    await hide(first, false);
+    await first.getByText('Somebody stopped this return.').first().waitFor();
+    await first.context().close();
+  });
+
+  test('shows the current reception contact in an open case and letter', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `/api/returns/${caseRef}/decision`,
+      { outcome: 'approve', reasons: 'Every safeguard is satisfied.' },
+      1,
+    );
+    const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo(mesh, 'Day desk'), returns: [caseRef] });
+    expect(body).toHaveProperty('journeyId');
+    const change = (name: string, version: number) =>
+      mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(mesh, name) }, version);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: saying('journey:receiver') }).click();
+    await page.getByText('Day desk').waitFor();
+    await change('Night desk', 1);
+    await page.getByText('Night desk').waitFor();
+
+    await show(page, `/returns/${caseRef}/letter`);
+    await page.getByText('Night desk').first().waitFor();
+    await page.route('**/api/journeys/*', (route) =>
+      route.fulfill({ status: 429, json: { type: 'too-many-requests', title: 'Wait', status: 429 } }),
+    );
+    await change('Harbour desk', 2);
+    const again = page.getByRole('button', { name: 'Try again' });
+    await again.waitFor();
+    expect(await page.getByText('Night desk').count()).toBe(0);
+    await page.unroute('**/api/journeys/*');
+    await again.click();
+    await page.getByText('Harbour desk').first().waitFor();
+  });
+
+  test('announces the most severe alert first', async () => {
+    const usual = { severity: 'info', code: 'AL-01', reasons: [], escalatedTo: null };
+    let items: object[] = [{ ...usual, alertId: '2' }];
+    const page = await consoles.signIn('sara.senior', '/returns');
+    await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
+    await page.addInitScript("Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
+    await page.reload();
+    await until(() => page.evaluate<boolean>("performance.getEntries().filter(({ name }) => name.includes('/api/alerts?')).length > 1"));
+    items = [
+      { ...usual, alertId: '4' },
+      ...items,
+      { ...usual, alertId: '1', code: 'AL-30', severity: 'high', escalatedTo: 'senior-officer' },
+      { ...usual, alertId: '3', code: 'AL-43', severity: 'critical' },
+      { ...usual, alertId: '0', severity: 'critical' }, // only moved up from the next portion of the list
+    ];
+    await hide(page, false);
+    const news = page.locator('.news');
+    for (const code of ['AL-43', 'AL-30']) {
+      await news.getByText(saying(`alerts:${code}`)).waitFor();
+      await news.getByRole('button').click();
+    }
+    await news.waitFor({ state: 'detached' });
+    await page.context().close();
+  });
+
+  describe('a failed read is shown as a failure', () => {
+    const reasons = 'Every safeguard is satisfied.';
+    let caseRef: string;
+    let page: Page;
+    /** With a status after which the console does not try twice more. */
+    const fail = (address: string) =>
+      page.route(address, (route) => route.fulfill({ status: 429, json: { type: 'too-many-requests', title: 'Wait', status: 429 } }));
+    const alter = (address: string, fields: object) =>
+      page.route(address, async (route) => route.fulfill({ json: { ...((await (await route.fetch()).json()) as object), ...fields } }));
+    const said = (key: string) => page.getByText(saying(key)).first();
+    const again = (part: string) => page.locator(`[aria-labelledby=${part}]`).getByRole('button', { name: 'Try again' });
+    const lookAt = (kind: string) => ({
+      lastLooks: [{ kind, personRef: null, outcome: null, checkedAt: null }],
+      obstacles: [{ guard: 'G-12', code: kind }],
+    });
+    const alertOf = (alertId: string, code: string, severity: string) => ({
+      ...{ alertId, code, severity, state: 'open', reasons: [], raisedAt: '2027-03-01T12:00:00.000Z', count: 1 },
+      ...{ caseRef: null, country: null, dueAt: null, acknowledgeBy: null, acknowledgedOrganisation: null, escalatedTo: null },
+    });
+    beforeAll(async () => {
+      caseRef = await ready(consoles.mesh);
+      await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, { outcome: 'approve', reasons }, 1);
+    });
+    afterEach(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
+    afterAll(() => consoles.leaveAll());
+
+    test('objection grounds, confirmation doubts and review questions', async () => {
+      page = await consoles.at('sara.senior', '/nowhere');
+      const lodged = { objectionId: randomUUID(), lodgedBy: 'monitor', lodgedAt: consoles.mesh.clock.now() };
+      await alter(`**/api/returns/${caseRef}`, { objections: [{ ...lodged, grounds: null, outcome: null, stands: true }] });
+      await fail('**/api/support-requests?*');
+      await fail('**/api/risk-reviews/*/ways');
+      await show(page, `/returns/${caseRef}/report`);
+      await said('protection:legal.unreadable').waitFor();
+      const confirmedHelp = page.getByText(/: confirmed$/);
+      expect(await page.getByRole('region', { name: saying('papers:support') }).innerText()).toContain('not checked whether');
+      await show(page, `/returns/${caseRef}`);
+      await said('case:stop.unreadable').waitFor();
+      await said('case:safeguards.incomplete').waitFor();
+      await again('support').waitFor();
+      expect([await confirmedHelp.count(), await page.locator('[href="#support"][data-done]').count()]).toEqual([0, 0]);
+      await page.unroute('**/api/risk-reviews/*/ways');
+      await again('safeguards').click();
+      await said('case:safeguards.incomplete').waitFor({ state: 'detached' });
+    });
+
+    test('a flight changed after a pre-departure check', async () => {
+      const { mesh } = consoles;
+      const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo(mesh, 'Day desk'), returns: [caseRef] });
+      page = await consoles.at('olga.officer', '/nowhere');
+      await alter('**/departure', lookAt('papers-and-plan'));
+      await show(page, `/returns/${caseRef}`);
+      const answer = (word: string) => page.getByRole('button', { name: `who will meet them? ${word}` });
+      expect(await answer('Yes').isEnabled()).toBe(true);
+      await mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(mesh, 'Night desk') }, 1);
+      await said('journey:rebooked').waitFor();
+      await show(page, '/nowhere');
+      await show(page, `/returns/${caseRef}`);
+      expect([await answer('Yes').isEnabled(), await answer('No').isEnabled()]).toEqual([false, true]);
+      await said('case:changed.read').click();
+      const [sent] = await Promise.all([page.waitForRequest(/rechecks$/), answer('Yes').click()]);
+      expect(sent.postDataJSON().readJourneys).toEqual([`${body.journeyId}:2`]);
+    });
+
+    test('a counsellor’s pre-departure question', async () => {
+      const invited = { userId: `${consoles.mesh.signInIssuer}|konrad.counsellor`, role: 'counsellor' };
+      await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited);
+      page = await consoles.at('konrad.counsellor', '/nowhere');
+      await fail('**/departure');
+      await show(page, `/returns/${caseRef}`);
+      await again('last-word').waitFor();
+    });
+
+    test('quiet hours and webhook settings', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      await fail('**/api/subscriptions{,/settings}');
+      await alter('**/api/webhooks', { items: [{ webhookId: randomUUID(), url: null, state: 'active' }] });
+      await page.route('**/api/webhooks/*/test', (route) =>
+        route.fulfill({ status: 409, json: { type: '/problems/address-lost', title: 'Lost', status: 409 } }),
+      );
+      await show(page, '/alerts/settings');
+      const buttons = await page.locator('[aria-labelledby=quiet] [type=submit]').count();
+      await show(page, '/alerts/webhooks');
+      await said('webhooks:url-lost').waitFor();
+      await said('webhooks:test').click();
+      await said('refusals:address-lost').waitFor();
+      expect([buttons, await said('webhooks:sent.nothing').count()]).toEqual([0, 0]);
+    });
+
+    test('audit log keys and entries', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      const { body } = await consoles.mesh.get('mona.monitor', `/api/audit/intake/entries?subject=${caseRef}`);
+      await page.route('**/api/audit/*/entries*', (route) => route.fulfill({ json: { items: body.items.slice(-1) } }));
+      await fail('**/checkpoints?*');
+      await show(page, '/record');
+      const [log, prove] = [page.getByLabel('Part of the record'), said('record:entry.check')];
+      await log.selectOption('issuer');
+      await prove.waitFor();
+      await log.selectOption('intake');
+      await prove.click();
+      await page.getByRole('listitem').getByRole('alert').waitFor();
+      await page.unroute('**/checkpoints?*');
+      await prove.click();
+      await said('record:entry.holds').waitFor();
+      await log.selectOption('issuer');
+      await prove.waitFor();
+    });
+
+    test('open alerts, including later pages', async () => {
+      page = await consoles.at('mona.monitor', '/nowhere');
+      await fail('**/api/alerts?*');
+      await page.reload();
+      await until(() => page.evaluate<boolean>('performance.getEntries().filter(({ name }) => /alerts.*limit/.test(name)).length > 1'));
+      const trivial = { items: Array.from({ length: 50 }, (_, index) => alertOf(`1${index}`, 'AL-01', 'info')), nextCursor: 'later' };
+      await page.route('**/api/alerts?*', (route) =>
+        route.fulfill({ json: route.request().url().includes('=info') ? trivial : { items: [alertOf('0', 'AL-43', 'critical')] } }),
+      );
+      await hide(page, false);
+      await page.locator('.news').getByText(saying('alerts:AL-43')).waitFor();
+      await show(page, '/alerts');
+      await page.locator('[aria-posinset="1"]').getByText(saying('alerts:AL-43')).waitFor();
+      expect(await page.getByText(saying('alerts:AL-43')).count()).toBe(1);
+    });
+  });
+
+  test('describes an alert and links to its action', async () => {
+    const [caseRef, raisedAt] = [randomUUID(), '2027-03-01T12:00:00.000Z'];
+    const untouched = { state: 'open', acknowledgeBy: null, acknowledgedOrganisation: null, escalatedTo: null };
+    const usual = { ...untouched, severity: 'high', caseRef, country: null, dueAt: null, reasons: [], raisedAt, count: 1 };
+    const told = async (user: Parameters<typeof consoles.signIn>[0], ...alerts: object[]) => {
+      const page = await consoles.signIn(user, '/alerts');
+      const items = alerts.map((alert) => ({ ...usual, alertId: randomUUID(), ...alert }));
+      await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
+      await page.reload();
+      return page;
+    };
+    const liaison = await told(
+      'leo.liaison',
+      { code: 'AL-15', reasons: ['CN-04'], dueAt: '2027-03-15T12:00:00.000Z' },
+      { code: 'AL-19', reasons: ['not-safe'] },
+    );
+    await liaison.getByText('No longer agreed to: The partner is told what happened, for care').waitFor();
+    await liaison.getByText(/^Delete what you were told.* Pass this on/).waitFor();
+    await liaison.getByText('The partner must delete it by Mar 15, 2027').waitFor();
+    await liaison.getByText('A partner fears for the person’s safety').waitFor();
+
+    const operator = await told(
+      'otto.operator',
+      { code: 'AL-33', reasons: ['intake', 'follow-up-recorded'] },
+      { code: 'AL-28', reasons: ['nobody-told', 'ngo-far', '-away'], caseRef: null },
+    );
+    await operator.getByText('Part of the system: Returns').waitFor();
+    await operator.getByText('The message: A follow-up was reported').waitFor();
+    await operator.getByText('It was meant for: ngo-far-away').waitFor();
+    expect(await operator.getByRole('main').getByRole('link', { name: 'Undelivered messages' }).getAttribute('href')).toBe(
+      '/dead-letters?service=intake',
+    );
+    expect(await barriers(operator)).toEqual([]);
+
+    const dpo = await told('dina.dpo', { code: 'AL-30' });
+    await dpo.getByRole('link', { name: `Case ${caseRef.slice(-8)}` }).click();
+    expect(await dpo.getByRole('textbox').first().inputValue()).toBe(caseRef);
+
+    const monitor = await told('mona.monitor', { code: 'AL-23', reasons: ['issuer', 'audit-log'], caseRef: null });
+    await monitor.getByRole('main').getByRole('link', { name: 'Record of acts' }).click();
+    expect(await monitor.getByLabel('Part of the record').inputValue()).toBe('issuer');
+    await Promise.all([liaison, operator, dpo, monitor].map((page) => page.context().close()));
+  });
+
+  // Last: days go by, then months.
+});

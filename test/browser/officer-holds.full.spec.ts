@@ -1,0 +1,340 @@
+import { until } from '@safeguard/testing';
+import { baselineCase, caseOf, dayFrom, inState, ready, registered } from '../e2e/cases.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
+import { saying } from './hands.js';
+import { sent } from './officer-steps.js';
+
+const PATIENCE_MS = 300_000;
+/** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
+const HOSTILE = '<img src=x onerror=alert(1)>';
+const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+
+describe('holds, waivers and families', () => {
+  let consoles: ConsoleInBrowser;
+  beforeAll(async () => {
+    consoles = await ConsoleInBrowser.start();
+  }, PATIENCE_MS);
+  afterAll(() => consoles.stop());
+  afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
+
+  async function approved(body = baselineCase(consoles.mesh)): Promise<string> {
+    const caseRef = await ready(consoles.mesh, body);
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
+    return caseRef;
+  }
+  const looked = (caseRef: string, kind: string, outcome: string) =>
+    consoles.mesh.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
+
+  test('shows first why an approval is suspended', async () => {
+    const file = baselineCase(consoles.mesh);
+    const [unfit, twice] = [await approved(), await approved(file)];
+    await looked(unfit, 'fitness', 'fails');
+    const page = await consoles.at('olga.officer', `/returns/${unfit}`);
+    const answer = page.getByRole('alert').filter({ hasText: 'No: the approval is suspended.' });
+    await answer.getByText('In question: Fit to travel').waitFor();
+    await show(page, `/returns/${unfit}/letter`);
+    await page.getByRole('article').getByText('In question: Fit to travel').waitFor();
+    await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    await inState(consoles.mesh, twice, 'suspended');
+    await show(page, `/returns/${twice}/letter`);
+    await page.getByText(saying('reasons:earlier-file')).first().waitFor();
+  });
+
+  test('requires a failed check to be repeated before reconfirmation', async () => {
+    const caseRef = await approved();
+    await looked(caseRef, 'papers-and-plan', 'fails');
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByText('Officer: A check before departure failed.').waitFor();
+    await page.getByRole('region', { name: 'Decision' }).getByText(saying('reasons:look-failed')).waitFor();
+    // The body of a request is kept only where it is intercepted.
+    await page.route(/rechecks$/, (route) => route.continue());
+    const sent = page.waitForRequest(/rechecks$/);
+    await page
+      .getByRole('button', { name: 'Are the papers and the travel plan in order, and does the person know who will meet them? Yes' })
+      .click();
+    expect((await sent).postDataJSON().readJourneys).toHaveLength(0);
+    await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
+  });
+
+  test('applies the reviewed region to the last leg only', async () => {
+    const page = await consoles.at('olga.officer', `/returns/${await approved()}`);
+    await page.getByRole('button', { name: 'Plan the journey' }).click();
+    const regions = page.getByLabel('Region of arrival');
+    const reviewed = await regions.inputValue();
+    await page.getByLabel('Time zone of arrival').selectOption('Europe/Rome');
+    await page.getByRole('button', { name: 'Add a leg' }).click();
+    expect(await regions.nth(1).inputValue()).toBe(reviewed);
+    expect(await regions.first().inputValue()).not.toBe(reviewed);
+  });
+
+  test('records the consent needed to request evidence from a partner', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh, { facts: { shareWithPartner: 'unknown' }, without: ['EV-17'] }));
+    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
+    const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
+    expect(await ask()).toBe(409);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: /^Fit to travel/ }).click();
+    await page.getByRole('button', { name: /^Record: Certificate of fitness/ }).click();
+    const address = page.getByLabel('Their e-mail address at work');
+    await address.fill('ada@pract');
+    // The review of what she agrees to may be there before the page has looked.
+    await page.route(`**/api/returns/${caseRef}`, async (route) => {
+      const response = await route.fetch();
+      const found = (await response.json()) as { revision: number };
+      const unreviewed = found.revision > 1 ? { state: 'under-review', review: null, openSafeguards: [] } : {};
+      await route.fulfill({ response, json: { ...found, ...unreviewed } });
+    });
+    await page.getByRole('button', { name: 'What the person agreed to' }).click();
+    const consents = page.getByRole('region', { name: 'What the person agreed to' });
+    await consents.getByRole('combobox').first().selectOption('sq');
+    await consents.getByLabel('Where is a yes filed?').fill('Form 12');
+    await consents.getByRole('button', { name: /^Agrees: Name and contact/ }).click();
+    await consents.getByText(/^Given /).waitFor();
+    expect(await ask()).toBe(201);
+    await page.getByText(saying('case:answer.under-review')).waitFor();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await page.getByText(saying('case:answer.blocked')).waitFor();
+    expect(await address.inputValue({ timeout: 2_000 })).toBe('ada@pract');
+  });
+
+  test('warns before a failed pre-departure check is retracted', async () => {
+    const caseRef = await approved();
+    await looked(caseRef, 'litigation', 'fails');
+    await looked(caseRef, 'fitness', 'holds');
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+    const other = page.getByRole('region', { name: 'Something else happened' });
+    await other.getByLabel('What happened?').selectOption('mistake');
+    const order = await other.getByRole('option', { name: /^Has a court ordered anything new/ }).getAttribute('value');
+    // Two looks and the approval: neither the registration nor anything else that is never taken back.
+    expect(await other.getByLabel('Which one?').getByRole('option', { name: /./ }).count()).toBe(3);
+    await other.getByLabel('Which one?').selectOption(order);
+    await other.getByText(saying('case:other.no-taken-back')).waitFor();
+    await other.getByLabel('Say what happened, and why').fill('The order is about somebody else.');
+    await other.getByRole('button', { name: 'Record it' }).click();
+    await page.getByText(saying('reasons:freer-decides')).waitFor();
+  });
+
+  test('shows which part of a missing-person report was not saved', async () => {
+    const page = await consoles.at('olga.officer', `/returns/${await approved()}`);
+    await page.route('**/stop', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
+    const other = page.getByRole('region', { name: 'Something else happened' });
+    await other.getByLabel('What happened?').selectOption('missing');
+    await other.getByLabel('Say what happened, and why').fill('Not at the shelter since Monday.');
+    await other.getByRole('button', { name: 'Record it' }).click();
+    await other.getByText(/your reasons could not be saved.*Not at the shelter/).waitFor();
+  });
+
+  test('continues after a monitor retracts an objection', async () => {
+    const caseRef = await ready(consoles.mesh, baselineCase(consoles.mesh));
+    const page = await consoles.at('mona.monitor', `/returns/${caseRef}`);
+    const press = (name: string) => page.getByRole('button', { name }).click();
+    await press('Lodge the objection');
+    await page.getByLabel('On what grounds?').fill('The family has been threatened again since the review.');
+    await press('Lodge the objection');
+    await press('Take the objection back');
+    await page.getByLabel('What is wrong with it?').selectOption('wrong-case');
+    await page.getByLabel('Say what happened, and why').fill('It was meant for the case of her cousin.');
+    expect(await barriers(page)).toEqual([]);
+    await press('Take the objection back');
+    await inState(consoles.mesh, caseRef, 'ready-for-decision');
+    await page.getByText(saying('oversight:object.done')).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Lodge the objection' }).waitFor();
+  });
+
+  test('shows and releases a hold from a closed linked case', async () => {
+    const { mesh } = consoles;
+    const file = baselineCase(mesh);
+    const earlier = await registered(mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    const ended = { by: 'authority', reasons: 'It is registered anew under another number.' };
+    await mesh.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
+    const page = await consoles.at('sara.senior', `/returns/${await registered(mesh, file)}`);
+    const files = page.getByRole('region', { name: 'Other files of this person' });
+    await files.getByText(/^“Suspended” is also the answer .* a place where they would be in danger/).waitFor();
+    await files.getByLabel('How does it stand?').selectOption('suspended');
+    const send = async () => {
+      await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
+      await files.getByRole('button', { name: 'Let it go on' }).click();
+    };
+    await page.route('**/earlier-files/review', (route) => route.fulfill({ json: { furtherFiles: true } }), { times: 1 });
+    await send();
+    await files.getByText(/^On record. Further files wait/).waitFor();
+    await send();
+    await files.waitFor({ state: 'detached' });
+  });
+
+  test(
+    'needs two senior officers to waive a safeguard',
+    async () => {
+      const { mesh } = consoles;
+      const base = baselineCase(mesh, { facts: { debtOutstanding: 'yes' } }) as { evidence: { kind: string }[] };
+      const earlier = base.evidence.filter(({ kind }) => kind === 'EV-13').map((each) => ({ ...each, validFrom: dayFrom(mesh, -10) }));
+      const caseRef = await registered(mesh, { ...base, evidence: [...base.evidence, ...earlier] });
+      await inState(mesh, caseRef, 'blocked');
+      const [first, second] = await Promise.all(
+        (['sara.senior', 'selim.senior'] as const).map(async (user) => {
+          const page = await consoles.at(user, `/returns/${caseRef}`);
+          await page.getByRole('button', { name: /^Debt/ }).click();
+          return page;
+        }),
+      );
+      await first!.getByRole('button', { name: 'Propose to lift it' }).click();
+      const records = first!.getByRole('group', { name: /^The two counselling records/ }).getByRole('checkbox');
+      for (const index of [0, 1]) await records.nth(index).check();
+      await first!.getByLabel('Where is the person’s written request filed?').fill(`letter 12 ${HOSTILE}`);
+      await first!.getByLabel('How was the representative heard?').fill(`By phone on Monday. ${HOSTILE}`);
+      await first!.getByLabel('Why may it be lifted?').fill(`The debt was paid off by a fund. ${HOSTILE}`);
+      expect(await barriers(first!)).toEqual([]);
+      await first!.getByRole('button', { name: 'Give the first signature' }).click();
+      await first!.getByText(saying('case:lift.waits')).waitFor();
+      // The other one has the case open, and sees it there.
+      await second!
+        .getByText(/The debt was paid off by a fund/)
+        .first()
+        .waitFor();
+      await second!.getByLabel('Why may it be lifted?').fill('I read the request and the file for myself and agree.');
+      expect(await barriers(second!)).toEqual([]);
+      await second!.getByRole('button', { name: 'Give the second signature' }).click();
+      await second!.getByRole('button', { name: /^Debt/ }).waitFor({ state: 'detached' });
+      await inState(mesh, caseRef, 'awaiting-support');
+    },
+    PATIENCE_MS,
+  );
+
+  test(
+    'links a family and shows every stop before ending them',
+    async () => {
+      const { mesh } = consoles;
+      const [mother, child] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
+      await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
+      const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
+      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
+      await monitor.getByLabel(saying('case:stop.why')).fill('A court has ordered it.');
+      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
+      await monitor.getByText(saying('case:stop.done')).waitFor();
+      const page = await consoles.at('sara.senior', `/returns/${mother}`);
+      await page.getByLabel('What happened?').selectOption('family');
+      await page.getByLabel('Reference or file number of that return').fill(child.slice(-8));
+      await page.getByLabel('Say what happened, and why').fill('Mother and daughter, as their papers show.');
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page.getByRole('link', { name: child.slice(-8) }).click();
+      const stopped = page.getByRole('region', { name: 'This return is stopped' });
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByLabel('Why may it go on?').fill('The child is well again, and the order was lifted.');
+      await stopped.getByText('A court has ordered it.').waitFor();
+      // What is kept stays written against those two, also for whoever has looked something up elsewhere.
+      await show(page, '/alerts');
+      await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
+      await show(page, `/returns/${child}`);
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByRole('alert').getByText('Her uncle has called.').waitFor();
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByText(saying('refusals:do.revision-changed')).waitFor();
+      await stopped.getByRole('button', { name: saying('case:changed.read') }).click();
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await inState(mesh, child, 'awaiting-support');
+      // Their requests would push the next journey's off the first screen of the partner's phone.
+      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+      for (const caseRef of [mother, child]) await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+    },
+    PATIENCE_MS,
+  );
+
+  test(
+    'names a parent and removes them from the family group',
+    async () => {
+      const { mesh } = consoles;
+      const childOf = (ageBand: string) =>
+        registered(mesh, {
+          ...baselineCase(mesh, { facts: { childSituation: 'with-parent' } }),
+          persons: [{ role: 'principal', ageBand }],
+        });
+      const [mother, sister, child] = await Promise.all([registered(mesh, baselineCase(mesh)), childOf('0-11'), childOf('12-15')]);
+      for (const other of [mother, sister])
+        await mesh.send('olga.officer', 'post', `/api/returns/${child}/family`, {
+          with: other,
+          reasons: 'One family, as their papers show.',
+        });
+      await Promise.all([inState(mesh, mother, 'awaiting-support'), inState(mesh, sister, 'blocked')]);
+      const page = await consoles.at('sara.senior', `/returns/${child}`);
+      await page.getByLabel('What happened?').selectOption('name-parent');
+      const parent = page.getByLabel(saying('case:other.parent'));
+      await parent.selectOption(mother);
+      expect(await parent.locator('option').allTextContents()).toEqual([
+        '',
+        `Age: 21-29 · Gender: Feminine · Waiting for support · ${mother.slice(-8)}`,
+      ]);
+      await page.getByLabel(saying('case:other.guardian')).fill('By telephone, today.');
+      // The guardian was heard about the family as it was then, though no reasons are written yet.
+      const brother = await childOf('0-11');
+      await sent(consoles.mesh, 'olga.officer', `/api/returns/${child}/family`, {
+        with: brother,
+        reasons: 'One family, as their papers show.',
+      });
+      const unread = page.getByRole('alert').filter({ hasText: 'New in the family' });
+      await unread.getByRole('link', { name: brother.slice(-8) }).waitFor();
+      expect(await unread.getByRole('link').count()).toBe(1);
+      await unread.getByRole('button', { name: saying('case:changed.read') }).click();
+      await page.getByLabel('Say what happened, and why').fill('She is the mother, as the birth certificate shows.');
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page
+        .getByText(`Return of the parent: ${mother.slice(-8)}`)
+        .first()
+        .waitFor();
+      await page.getByLabel('What happened?').selectOption('untie');
+      await page.getByLabel(saying('case:other.untie-whom')).selectOption(mother);
+      await page.getByLabel(saying('case:other.guardian')).fill('In person, today.');
+      await page.getByLabel('Say what happened, and why').fill('The birth certificate is forged, and the child fears her.');
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page.getByRole('link', { name: mother.slice(-8) }).waitFor({ state: 'detached' });
+      expect((await mesh.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
+      // Their requests would push the next journey's off the first screen of the partner's phone.
+      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+      for (const caseRef of [mother, sister, brother, child])
+        await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+    },
+    PATIENCE_MS,
+  );
+
+  test('shows adverse evidence without asking for it again', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh));
+    const evidence = [{ kind: 'EV-02', issuerRole: 'counsellor', outcome: 'adverse', basis: 'shown', validFrom: dayFrom(mesh, 0) }];
+    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence`, { evidence }, 1);
+    await inState(mesh, caseRef, 'blocked');
+    const page = await consoles.at('olga.officer');
+    await show(page, `/returns/${caseRef}`);
+    await page.getByRole('button', { name: /^Individual assessment/ }).click();
+    await page.getByText('Safety plan agreed with the person: speaks against it').waitFor();
+    await page.getByText(saying('case:safeguard.finding')).waitFor();
+  });
+
+  // Last: from here on every paper that names no partner is in doubt.
+  test('shows which evidence came from a suspended partner', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh));
+    const sql = `SELECT partner_id AS id, name, version FROM partner WHERE organisation = 'ngo-lighthouse'`;
+    const { id, name, version } = (await mesh.rows<{ id: string; name: string; version: number }>('reintegration-partner', sql))[0]!;
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.getByLabel('Record a document').selectOption('EV-04');
+    const form = officer.locator('form').filter({ hasText: 'Who issued it?' });
+    await form.getByLabel('What does the document say?').selectOption('favourable');
+    await form.getByLabel('Who issued it?').selectOption('partner');
+    await form.getByLabel('Partner in the directory').selectOption({ label: name });
+    await form.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
+    await form.getByRole('button', { name: 'Save the document' }).click();
+    await form.waitFor({ state: 'detached' });
+    await mesh.send('otto.operator', 'patch', `/api/partners/${id}`, { status: 'suspended' }, version);
+    await until(async () => (await caseOf(mesh, caseRef)).body.halts.includes('papers-in-doubt'));
+
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: 'Show who issued them' }).click();
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: `${name} (suspended` })
+      .waitFor();
+    expect(await barriers(page)).toEqual([]);
+  });
+});

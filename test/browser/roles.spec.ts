@@ -1,0 +1,41 @@
+import { baselineCase, inState, registered } from '../e2e/cases.js';
+import { ConsoleInBrowser } from './browser.js';
+import { letTimePass } from './past.js';
+import { accessibilityChecks } from './roles/accessibility.js';
+import { analystJourneys } from './roles/analyst.js';
+import { participantJourneys } from './roles/case-participants.js';
+import { liaisonJourneys } from './roles/liaison.js';
+import { monitorJourneys } from './roles/monitor.js';
+import { officerJourneys } from './roles/officer.js';
+import { operatorJourneys } from './roles/operator.js';
+import { oversightJourneys } from './roles/oversight.js';
+import { partnerJourneys } from './roles/partner.js';
+import { sessionJourneys } from './roles/sessions.js';
+import { statisticsJourneys } from './roles/statistics.js';
+import type { Scene } from './roles/support.js';
+
+// One system and one browser serve all roles: starting them costs more than most journeys.
+let consoles: ConsoleInBrowser;
+let caseRef = '';
+beforeAll(async () => {
+  consoles = await ConsoleInBrowser.start();
+  caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
+  await inState(consoles.mesh, caseRef, 'awaiting-support');
+  await letTimePass(consoles.mesh);
+});
+afterAll(() => consoles.stop());
+afterEach(() => expect(consoles.complained()).toEqual([]));
+beforeEach(() => consoles.lookAway());
+
+const scene = (): Scene => ({ consoles, caseRef });
+describe('partners', () => partnerJourneys(scene));
+describe('monitors', () => monitorJourneys(scene));
+describe('liaisons', () => liaisonJourneys(scene));
+describe('analysts', () => analystJourneys(scene));
+describe('operators', () => operatorJourneys(scene));
+describe('oversight and data protection', () => oversightJourneys(scene));
+describe('lawyers, guardians, counsellors and identifiers', () => participantJourneys(scene));
+describe('sessions and devices', () => sessionJourneys(scene));
+describe('statistics', () => statisticsJourneys(scene));
+describe('officers', () => officerJourneys(scene));
+describe('accessibility', () => accessibilityChecks(scene));

@@ -1,0 +1,105 @@
+import { FULL_RUN, inFullRun } from '@safeguard/testing';
+import { answerWith, neverSpoilt } from '../answers.js';
+import { cutShort, show, sticksOut } from '../browser.js';
+import { examples, rarities } from '../examples.js';
+import type { Examples } from '../examples.js';
+import { inLongList } from '../hands.js';
+import { dialogs, findsNothing, fitsOnPhone, focusIsSeen, LOOKS, magnify, screensIn, STATES } from '../looking.js';
+import { addressOf, ALIKE, SCREENS } from '../screens.js';
+import type { Scene } from './support.js';
+
+/** `npm test` samples the screens of three roles; the full run checks every screen, theme and state. */
+const isSeen = (screen: number, look: number): boolean => FULL_RUN || screen % 8 === 4 * look;
+
+export function accessibilityChecks(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  let caseRef: string;
+  beforeAll(() => {
+    ({ consoles, caseRef } = scene());
+  });
+
+  test('the sign-in and not-found pages are accessible', async () => {
+    const [light] = LOOKS;
+    for (const look of FULL_RUN ? LOOKS : [light]) {
+      const page = await consoles.visit('/', look);
+      await page.getByRole('heading', { level: 1 }).waitFor();
+      await findsNothing(page, 'signed out', JSON.stringify(look));
+      await page.context().close();
+    }
+    const page = await consoles.at('ada.auditor', '/nothing');
+    await page.getByRole('heading', { level: 1, name: 'There is nothing here' }).waitFor();
+    await findsNothing(page, 'nowhere', 'light');
+  });
+
+  let shown: Promise<Examples> | undefined;
+  const makeExamples = async (): Promise<Examples> => ({
+    ...(await examples(consoles.mesh, caseRef)),
+    ...(FULL_RUN ? await rarities(consoles.mesh) : {}),
+  });
+
+  inFullRun('groups the alerts of many returns into one', async () => {
+    const { alert } = await (shown ??= makeExamples());
+    const page = await consoles.at('mona.monitor', '/alerts');
+    await inLongList(page.locator(`a[href="/alerts/${String(alert)}"]`), 'click');
+    await page.getByRole('main').getByRole('listitem').nth(1).waitFor();
+  });
+
+  // The longest words are French. Every screen once more takes a minute.
+  if (FULL_RUN)
+    test.each(SCREENS)('%s sees no truncated French label on desktop or phone', async (user, screens) => {
+      const known = await (shown ??= makeExamples());
+      const page = await consoles.at(user, '/', { language: 'fr' });
+      const found: string[] = [];
+      for (const path of Object.values(screens)) {
+        await show(page, addressOf(path, known));
+        for (const width of [1_200, 320]) {
+          await page.setViewportSize({ width, height: 800 });
+          found.push(...[...(await cutShort(page)), ...(await sticksOut(page))].map((what) => `${path}, ${String(width)}: ${what}`));
+        }
+      }
+      expect(found).toEqual([]);
+      await page.context().close();
+    });
+
+  test.each(FULL_RUN ? [...SCREENS, ...ALIKE] : SCREENS.slice(0, 3))(
+    '%s has accessible screens with hostile text, also magnified in dark Arabic',
+    async (user, screens) => {
+      const known = await (shown ??= makeExamples());
+      const page = await consoles.at(user);
+      const addresses = Object.values(screens).map((path) => addressOf(path, known));
+      for (const [turn, look] of (['light', 'magnified'] as const).entries()) {
+        const seen = addresses.filter((_, index) => isSeen(index, turn));
+        if (seen.length === 0) continue;
+        if (look === 'magnified') {
+          await magnify(page);
+          await page.unrouteAll({ behavior: 'ignoreErrors' });
+        } else await answerWith(page, 'hostile');
+        await page.reload();
+        for (const address of seen) {
+          await show(page, address);
+          await findsNothing(page, address, look);
+          await (look === 'light' ? fitsOnPhone : focusIsSeen)(page, address);
+        }
+        if (!FULL_RUN) continue;
+        await dialogs(page, look);
+        for (const state of STATES) await screensIn(page, state, addresses, look);
+      }
+      const state = FULL_RUN ? undefined : (['error', 'empty'] as const)[SCREENS.findIndex(([each]) => each === user)];
+      if (state !== undefined) await screensIn(page, state, addresses.slice(-1), 'magnified');
+      await page.context().close();
+    },
+    FULL_RUN ? 1_800_000 : undefined,
+  );
+
+  inFullRun('every free-text field was shown with hostile text', async () => {
+    const page = await consoles.at('ana.analyst', '/events');
+    await answerWith(page, 'hostile');
+    await page.getByText('All', { exact: true }).click();
+    await page
+      .getByText(/^Ended/)
+      .first()
+      .waitFor();
+    await findsNothing(page, '/events', 'all');
+    expect(neverSpoilt()).toEqual([]);
+  });
+}

@@ -1,0 +1,277 @@
+import { randomUUID } from 'node:crypto';
+import { inFullRun, until } from '@safeguard/testing';
+import { baselineCase, dayFrom, inState, registered } from '../../e2e/cases.js';
+import { answerWith, cameAlive } from '../answers.js';
+import { barriers, show } from '../browser.js';
+import { saying } from '../hands.js';
+import type { Scene } from './support.js';
+
+const LAST_YEAR = new Date().getUTCFullYear() - 1;
+const TABLE = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
+GE,,ucdp-deaths,5000,invented,invented,${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
+`;
+
+export function analystJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  beforeAll(() => {
+    ({ consoles } = scene());
+  });
+
+  inFullRun('an analyst records and ends an event by keyboard', async () => {
+    const page = await consoles.at('ana.analyst');
+    await page.getByRole('heading', { name: 'Countries', level: 1 }).waitFor();
+    // What the map says in colours, the table beside it says in words.
+    await page.getByLabel(saying('world:find.country')).fill('alban');
+    const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Albania' }) });
+    const { level } = (await consoles.mesh.get('ana.analyst', '/api/countries/AL')).body as { level: string };
+    await row.getByText(saying(`terms:level.${level}`)).waitFor();
+    await page.locator('[data-country="AL"]').focus();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { level: 2, name: 'What the level is made of' }).waitFor();
+    await page.locator('nav [aria-current="true"]', { hasText: 'Countries' }).waitFor();
+    // Of each figure how old it is, whose it is and under which licence; and when the level was another.
+    await page.getByRole('button', { name: /^Conflict and violence/ }).click();
+    const figure = page
+      .getByRole('row')
+      .filter({ hasText: /Months: \d+/ })
+      .first();
+    await figure
+      .getByText(/CC BY|public domain|none/)
+      .first()
+      .waitFor();
+    await page.getByRole('region', { name: 'Earlier levels' }).getByRole('button').first().click();
+    await until(async () => (await page.getByLabel('As it stood on').inputValue()) !== '');
+    await page.getByLabel('As it stood on').fill('2020-01-01');
+    await page.getByText('As of Jan 1, 2020').waitFor();
+    await page.getByRole('button', { name: 'Record a note' }).click();
+    await page.getByLabel('What does it say?').selectOption('adverse');
+    await page.getByText(/^This holds back every return to the place/).waitFor();
+    await page.getByLabel('What does it say?').selectOption('favourable');
+    await page.getByLabel('Date of the note').fill(new Date().toISOString().slice(0, 10));
+    await page.getByLabel('What is known').fill('Roads are open, and the shelter in Tirana takes people in.');
+    await page.getByLabel('Who says so?').fill('Invented for this test');
+    await page.getByRole('button', { name: 'Record a note' }).click();
+    await page.getByText(/^Does not count yet.*Its number/).waitFor();
+    await page.getByRole('button', { name: /^I agree: The whole country/ }).click();
+    await page.getByText(saying('refusals:second-analyst')).waitFor();
+    await page.getByLabel('As it stood on').fill('');
+    const warning = {
+      region: 'AL-02',
+      outcome: 'adverse',
+      dated: dayFrom(consoles.mesh, 0),
+      summary: 'Invented for this test.',
+      source: 'Invented',
+    };
+    const warned = await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning);
+    await consoles.mesh.send('anton.analyst', 'post', `/api/countries/AL/region-notes/${String(warned.body.noteId)}/retraction`, {
+      reason: 'It is about another port.',
+    });
+    const calm = { country: 'AL', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.mesh, -90) };
+    const entered = await consoles.mesh.send('ana.analyst', 'post', '/api/country-events', calm);
+    expect(entered.status).toBe(201);
+    await page.reload();
+    await page.getByText(/^Durrës: warned of on/).waitFor();
+    // A no, however old, is nothing that may be happening.
+    expect(await page.getByText(calm.source).count()).toBe(0);
+    await consoles.mesh.send('ana.analyst', 'post', `/api/country-events/${String(entered.body.eventId)}/end`, {
+      reason: 'It was invented for this test.',
+    });
+    await page.getByText(/^One analyst wants to end this\..*another port/).waitFor();
+    await page.getByRole('button', { name: /^Take it back: Durrës/ }).click();
+    await page.getByLabel('Why was it a mistake?').fill('It was meant for another region.');
+    await page.getByRole('button', { name: 'Take it back', exact: true }).click();
+    await page.getByText(/^Durrës: warned of on/).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Judge a region' }).click();
+    const judgement = page.getByRole('form', { name: 'Your judgement on a region' });
+    await judgement.getByLabel('Region').selectOption('AL-11');
+    await judgement.getByLabel('Who says so?').fill('Invented for this test');
+    await judgement.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
+    expect(await barriers(page)).toEqual([]);
+    await judgement.getByRole('button', { name: 'Judge a region' }).click();
+    await page.getByRole('button', { name: 'End it: Tiranë: Conflict and violence' }).click();
+    await page.getByLabel('Why is it over?').fill('It was invented for a test.');
+    await page.getByRole('button', { name: 'End it', exact: true }).click();
+    await page.getByRole('button', { name: /^End it: Tiranë/ }).waitFor({ state: 'detached' });
+
+    await show(page, '/events');
+    // The note and the judgement wait on the country's page: only this leads a second analyst there.
+    const awaiting = page.getByText(saying('analyst:events.awaiting')).locator('..');
+    expect(await awaiting.getByRole('link', { name: 'Albania' }).getAttribute('href')).toMatch(/\/countries\/AL$/);
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByLabel('Country').selectOption('AL');
+    await page.getByLabel('Who says so?').fill('An invented warning for this test');
+    await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByText(/^On record. Open returns judged anew: ≤\s[1-9]/).waitFor();
+    await page.getByRole('button', { name: 'End it: Albania' }).click();
+    await page.getByLabel('Why is it over?').fill('The warning was taken back.');
+    await page.getByRole('button', { name: 'End it' }).click();
+    await page.getByText(/^One analyst wants to end this\..*The warning was taken back/).waitFor();
+    const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=AL');
+    const reason = 'The warning was taken back.';
+    await page.getByRole('button', { name: 'Keep it in force: Albania' }).click();
+    await page.getByText(/^One analyst wants to end this/).waitFor({ state: 'detached' });
+    for (const analyst of ['anton.analyst', 'ana.analyst'] as const)
+      await consoles.mesh.send(analyst, 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
+    await consoles.mesh.send('anton.analyst', 'post', '/api/country-events', { ...calm, flag: 'regionAffected' });
+    await page.reload();
+    await page.getByRole('button', { name: /^I agree: Albania/ }).click();
+    await page.getByText(/^Does not count yet/).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'End it: Albania' }).click();
+    await page.getByLabel('Why is it over?').fill('It was invented for a test.');
+    await page.getByRole('button', { name: 'End it' }).click();
+    await page.getByText('No event is on record.').waitFor();
+    // Why it ended is read by others, whatever stands there.
+    await answerWith(page, 'hostile');
+    await page.getByText('All', { exact: true }).click();
+    await page.getByText(/The warning was taken back\. .*onerror/).waitFor();
+    expect(await cameAlive(page)).toEqual([]);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
+  inFullRun('pages through events and document requests', async () => {
+    const { mesh } = consoles;
+    const past = { country: 'FJ', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, -90), until: dayFrom(mesh, -80) };
+    await mesh.send('ana.analyst', 'post', '/api/country-events', { ...past, source: 'An invented cyclone' });
+    const { body: events } = await mesh.get('ana.analyst', '/api/country-events?country=FJ');
+    const analyst = await consoles.at('ana.analyst', '/events');
+    await analyst.route('**/api/country-events?*', (route, request) =>
+      route.fulfill({ json: request.url().includes('cursor=more') ? events : { ...events, items: [], next: 'more' } }),
+    );
+    await analyst.reload();
+    await analyst.getByRole('button', { name: 'Show more' }).click();
+    await analyst.getByRole('button', { name: 'End it: Fiji' }).waitFor();
+    await analyst.unrouteAll({ behavior: 'ignoreErrors' });
+
+    const calls = Array.from({ length: 101 }, () => ({ callId: randomUUID(), caseRef: randomUUID(), dueAt: new Date(), overdue: false }));
+    const monitor = await consoles.at('mona.monitor', '/samples');
+    await monitor.route('**/api/document-calls*', (route, request) =>
+      route.fulfill({ json: { items: request.url().endsWith(`after=${calls[99]!.callId}`) ? calls.slice(100) : calls.slice(0, 100) } }),
+    );
+    await monitor.reload();
+    await monitor.getByRole('link', { name: calls[100]!.caseRef.slice(-8) }).waitFor();
+    await monitor.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
+  inFullRun('warns about an event that is not in force today', async () => {
+    const page = await consoles.at('ana.analyst', '/events');
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByLabel('Country').selectOption('CL');
+    await page.getByLabel('Who says so?').fill('Invented, with a slip in its date');
+    await page.getByLabel('From').fill(`${LAST_YEAR + 2}-12-01`);
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByText(/^On record, but not in force today: its first day is December 1,/).waitFor();
+  });
+
+  inFullRun('warns about a crisis or regional override dated last year', async () => {
+    const page = await consoles.at('ana.analyst', '/events');
+    const enter = async (name: string) => {
+      await page.getByLabel('Who says so?').fill('Invented, with a slip in its year');
+      await page.getByLabel('From').fill(dayFrom(consoles.mesh, -365));
+      await page.getByRole('button', { name }).click();
+    };
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByLabel('Country').selectOption('CL');
+    await enter('Enter an event');
+    await page.getByText(/^On record as a crisis that began on/).waitFor();
+    await show(page, '/countries/CL');
+    await page.getByRole('button', { name: 'Judge a region' }).click();
+    const judgement = page.getByRole('form', { name: 'Your judgement on a region' });
+    await judgement.getByLabel('Region').selectOption('CL-AP');
+    await judgement.getByLabel('Last day').fill(dayFrom(consoles.mesh, -300));
+    await enter('Judge a region');
+    await page.getByText(/^On record, but not in force today: its last day was/).waitFor();
+  });
+
+  inFullRun('does not treat data fetched behind an open form as read', async () => {
+    const { mesh } = consoles;
+    const crisis = { country: 'UY', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, 0) };
+    const enter = (source: string) => mesh.send('anton.analyst', 'post', '/api/country-events', { ...crisis, source });
+    await enter('An invented flood');
+    const page = await consoles.at('ana.analyst', '/events');
+    await page.reload(); // it may be open already, and no word comes of events
+    await page.getByText('An invented flood').waitFor();
+    const send = page.getByRole('button', { name: 'Enter an event' });
+    const reassure = async (source: string) => {
+      await send.click();
+      await page.getByLabel('Country').selectOption('UY');
+      await page.getByLabel(saying('analyst:event.flag')).selectOption('regionAffected');
+      await page.getByLabel(saying('analyst:event.value')).selectOption('no');
+      await page.getByLabel('Who says so?').fill(source);
+      await page.getByLabel('From').fill(crisis.from);
+    };
+    await reassure('The water is far away');
+    await enter('An invented conflict');
+    await page.getByText('All', { exact: true }).click();
+    await page.getByText('An invented conflict').waitFor();
+    await send.click();
+    await page.getByText(saying('refusals:revision-changed')).waitFor();
+    expect(await page.getByRole('link', { name: saying('analyst:event.read-notes') }).getAttribute('href')).toBe('/countries/UY');
+    await send.click();
+    await page.getByRole('note').getByText('An invented conflict').waitFor();
+
+    // A form that was left empty holds on to nothing.
+    await send.click();
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await enter('An invented storm');
+    await page.getByRole('radiogroup').getByText(saying('analyst:show.open')).click();
+    await page.getByText('An invented storm').waitFor();
+    await reassure('The storm is far away');
+    await send.click();
+    await page.getByRole('note').getByText('An invented storm').waitFor();
+  });
+
+  inFullRun('an analyst previews an import and a rule change', async () => {
+    const { mesh } = consoles;
+    await inState(
+      mesh,
+      await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB' }, without: ['EV-12'] })),
+      'blocked',
+    );
+    const page = await consoles.at('ana.analyst', '/imports');
+    await page.getByLabel('Publisher').selectOption('analyst-table');
+    const reads = async (table: string): Promise<void> => {
+      await page.locator('input[type=file]').setInputFiles({ name: 'table.csv', mimeType: 'text/csv', buffer: Buffer.from(table) });
+      await page.getByRole('button', { name: 'Read the file' }).click();
+    };
+    await reads(TABLE.replace('ucdp-deaths', 'unheard-of'));
+    await page.getByText(/^Row 2, indicator What stands here is not possible\. Correct it in the file\. .*unheard-of/).waitFor();
+    await reads(TABLE);
+    await page.getByRole('heading', { name: /^Values that change: 1/ }).waitFor();
+    await page
+      .getByRole('region', { name: /^Open returns it would touch: ≤\s[1-9]/ })
+      .getByText(/^Georgia: ≤\s[1-9]/)
+      .waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Apply all of it' }).click();
+    await page.getByText(/^Applied. Countries that changed/).waitFor();
+
+    await show(page, '/imports');
+    await page.getByLabel('Publisher').selectOption('reliefweb');
+    await page.getByLabel('Edition').fill('list');
+    await page.getByLabel('Day the file was fetched').fill('2024-08-20');
+    await reads('id,name,status,glide,primary_country-iso3,date-event\n1,Beryl - Jul 2024,ongoing,,vct,\n2,Cyclone at sea,alert,,,\n');
+    await page.getByText('Left out: without a country (1)').waitFor();
+    await page.getByRole('note').getByText('Cyclone at sea').waitFor();
+    await page.getByText(/It names only the main country/).waitFor();
+
+    await show(page, '/rulebook');
+    const rules = page.getByRole('main').getByRole('listitem').getByRole('link');
+    await rules.first().waitFor();
+    const all = await rules.count();
+    await page.getByLabel('Find words in the rules').fill('identification');
+    await until(async () => (await rules.count()) > 0 && (await rules.count()) < all);
+    await show(page, '/rulebook/SG-22');
+    await page.getByRole('region', { name: 'The law behind it' }).getByRole('listitem').first().waitFor();
+    await page.getByLabel('Effect').selectOption('advisory');
+    await page.getByRole('button', { name: 'See what it would do' }).click();
+    await page.getByText(/^Open returns: ≤\s[1-9]/).waitFor();
+    await show(page, '/rulebook/try');
+    await page.getByLabel('Country').selectOption('AL');
+    await page.getByRole('button', { name: 'See how it is judged' }).click();
+    await page.getByText(/^Safeguards that would stand: [1-9]/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+  });
+}

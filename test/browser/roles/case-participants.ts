@@ -1,0 +1,262 @@
+import { inFullRun, until } from '@safeguard/testing';
+import type { Locator } from 'playwright-core';
+import { baselineCase, caseOf, dayFrom, inState, registered } from '../../e2e/cases.js';
+import { barriers, show, tracesOf } from '../browser.js';
+import { clicksOn } from '../hands.js';
+import { endsThePlan, letIn, OF_A_PERSON, PHONE, stops } from './support.js';
+import type { Scene } from './support.js';
+
+/** Records a document of their own that speaks for the return, and goes on to the answers. */
+async function writesDocument(found: Locator, document: string, today: string): Promise<void> {
+  await found.getByLabel('Record a document').selectOption({ label: document });
+  await found.getByLabel('What does the document say?').selectOption('favourable');
+  await found.getByLabel('I wrote it myself').check();
+  await found.getByLabel('Date on the document').fill(today);
+  await found.getByRole('button', { name: 'Save the document' }).click();
+  await found.getByLabel('Date on the document').waitFor({ state: 'detached' });
+  await found.getByRole('button', { name: 'Answer what is yours to say' }).click();
+}
+
+export function participantJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  let caseRef: string;
+  beforeAll(() => {
+    ({ consoles, caseRef } = scene());
+  });
+
+  inFullRun('an officer invites a guardian to one case', async () => {
+    const mistyped = { userId: 'https://login.example|konard', role: 'counsellor' };
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const nobodys = page.getByRole('listitem').filter({ hasText: /konard.*Has not come in yet/ });
+    await nobodys.getByRole('button', { name: 'End the access' }).click();
+    await nobodys.waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Let somebody in' }).click();
+    const form = page.getByRole('form', { name: 'Let somebody in' });
+    await form.getByLabel('Where do they work?').fill('elsewhere');
+    await form.getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('button', { name: 'Let somebody in' }).click();
+    expect(await form.getByLabel('Where do they work?').inputValue()).toBe('');
+    await form.getByLabel('As', { exact: true }).selectOption('guardian');
+    await form.getByLabel('Where do they work?').fill('guardians');
+    await form.getByLabel('Their e-mail address at work').fill('gina@guardians.example');
+    expect(await barriers(page)).toEqual([]);
+    await form.getByRole('button', { name: 'Send the link' }).click();
+    await page.getByText('Nobody else is shown it.').waitFor();
+    expect(await consoles.mesh.mail.textTo('gina@guardians.example')).toContain('/invitation/');
+  });
+
+  inFullRun('a lawyer records and withdraws consent, and opens the case', async () => {
+    const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
+    const page = await consoles.at('rita.representative', `/returns/${caseRef}`);
+    const says = (word: string) => page.getByRole('button', { name: `${word}: The monitor may know who the person is` });
+    await says('Agrees').click();
+    await page.getByText('Say first in which language it was explained.').waitFor();
+    await page.getByLabel('In which language was it explained?').selectOption('Vietnamese');
+    await says('Agrees').click();
+    await says('Agrees').waitFor({ state: 'detached' });
+    await says('Does not agree').click();
+    await says('Agrees').waitFor();
+    const languages = await consoles.mesh.rows(
+      'intake',
+      `SELECT DISTINCT language FROM consent WHERE code = 'CN-06' AND language IS NOT NULL`,
+    );
+    expect(languages).toEqual([{ language: 'vi' }]);
+    await page.route('**/consents', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
+    await says('Does not agree').click();
+    await page.getByText(/^The no is recorded, but/).waitFor();
+    await page.getByRole('button', { name: 'Show who the person is' }).click();
+    await page.getByText('Name: Invented').waitFor();
+    expect(await barriers(page)).toEqual([]);
+    expect(await tracesOf(page)).not.toMatch(OF_A_PERSON);
+
+    const other = await registered(consoles.mesh, baselineCase(consoles.mesh));
+    await inState(consoles.mesh, other, 'awaiting-support');
+    await letIn(consoles, other, ['rita.representative', 'representative']);
+    await show(page, `/returns/${other}`);
+    await page.getByText('Not yet: support at the destination is not confirmed.').waitFor();
+    // Nobody promised what the person declined: not in the case, and not in the report for the court.
+    const declined = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${other}/service-choices`, declined, 1)).status).toBe(200);
+    for (const reader of [page, await consoles.at('olga.officer', `/returns/${other}/report`)])
+      await reader
+        .getByRole('listitem')
+        .filter({ hasText: /^Legal aid at the destination: the person does not want it$/ })
+        .waitFor();
+    // What others do to the case she has open is told to her, and to nobody who was not let into it.
+    await stops(await consoles.at('mona.monitor', `/returns/${other}`));
+    await page.getByText('No: something stands in the way.').waitFor();
+    await endsThePlan(page);
+    const ended = page.getByText('The plan was ended before departure.').first();
+    await ended.waitFor();
+
+    // Nothing old passes for what is true now; and what she may see no longer goes from her screen.
+    const returnsToTab = () => page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
+    const old = page.getByText('What stands here is from before, and may have changed since.');
+    const isDown = { status: 503, json: { type: '/problems/service-unavailable', title: 'Unavailable', status: 503 } };
+    await page.route(`**/api/returns/${other}`, (route) => route.fulfill(isDown));
+    await returnsToTab();
+    await old.first().waitFor();
+    expect(await ended.isVisible()).toBe(true);
+    expect(await barriers(page)).toEqual([]);
+    await page.unrouteAll();
+    await returnsToTab();
+    await old.first().waitFor({ state: 'detached' });
+    const access = `/api/returns/${other}/access/end`;
+    expect((await consoles.mesh.send('sara.senior', 'post', access, invited)).status).toBeLessThan(300);
+    await returnsToTab();
+    await ended.waitFor({ state: 'detached' });
+  });
+
+  inFullRun('an identifier records the decision that unblocks a return', async () => {
+    const { mesh } = consoles;
+    const client = await registered(
+      mesh,
+      baselineCase(mesh, { facts: { identificationStatus: 'reasonable-grounds', reflectionStatus: 'running' }, without: ['EV-07'] }),
+    );
+    await inState(mesh, client, 'blocked');
+    const page = await consoles.at('ida.identifier', '/returns');
+    const link = page.getByRole('link', { name: new RegExp(client.slice(-8)) });
+    await link.waitFor();
+    await page.getByText('These cases are invented. Try whatever you like.').waitFor();
+    await link.click();
+    const found = page.getByRole('region', { name: 'What you found' });
+    await writesDocument(found, 'Identification decision', dayFrom(mesh, 0));
+    await found.getByRole('combobox', { name: 'Identification as a victim of trafficking' }).selectOption('Confirmed');
+    await found.getByRole('combobox', { name: 'Recovery and reflection period' }).selectOption('Over');
+    expect(await barriers(page)).toEqual([]);
+    await found.getByRole('button', { name: 'Save the answers' }).click();
+    await inState(mesh, client, 'awaiting-support');
+    await page.getByText('No: something stands in the way.').waitFor({ state: 'detached' });
+  });
+
+  inFullRun('a counsellor records pressure and a guardian objects', async () => {
+    const { mesh } = consoles;
+    const client = await registered(
+      mesh,
+      baselineCase(mesh, { facts: { boundByOath: 'unknown', threatsReceived: 'yes' }, without: ['EV-13'] }),
+    );
+    await letIn(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    const page = await consoles.at('konrad.counsellor', `/returns/${client}`);
+    const found = page.getByRole('region', { name: 'What you found' });
+    await writesDocument(found, 'Independent counselling', dayFrom(mesh, 0));
+    await found.getByLabel('Signs of pressure').selectOption('yes');
+    await found.getByRole('checkbox', { name: /^I say so too: .*[Tt]hreat/ }).check();
+    await found.getByRole('checkbox', { name: /^It has happened again or got worse: .*[Tt]hreat/ }).check();
+    // That nobody knows is theirs to say too.
+    const oath = 'Bound by an oath or ritual';
+    await found.getByLabel('Something else that you know').selectOption({ label: oath });
+    await found.getByRole('checkbox', { name: 'Asked, and nobody knows' }).first().check();
+    expect(await barriers(page)).toEqual([]);
+    // What an officer says meanwhile is read first, also by whoever has looked something up elsewhere.
+    const { revision } = (await caseOf(mesh, client)).body;
+    await mesh.send('omar.officer', 'patch', `/api/returns/${client}`, { facts: { otherDebts: 'yes' } }, revision as number);
+    await found.getByText('Somebody changed this case while you were writing').waitFor();
+    await show(page, '/alerts');
+    await show(page, `/returns/${client}`);
+    await found.getByRole('button', { name: 'I have read it: go on' }).click();
+    await found.getByRole('button', { name: 'Answer what is yours to say' }).click();
+    await found.getByRole('button', { name: 'Save the answers' }).click();
+    await found.getByRole('button', { name: 'Answer what is yours to say' }).waitFor();
+    const { body } = await caseOf(mesh, client);
+    expect(body.facts).toMatchObject({ coercionSigns: 'yes', assessmentStatus: 'outdated' });
+    const unsaid = await mesh.send(
+      'omar.officer',
+      'patch',
+      `/api/returns/${client}`,
+      { facts: { threatsReceived: 'no' } },
+      body.revision as number,
+    );
+    expect(unsaid.body.errors).toMatchObject([{ rule: 'warned-of' }]);
+    expect(body.asked).toMatchObject([{ fact: 'boundByOath', whose: 'counsellor' }]);
+    await found.getByRole('button', { name: 'Answer what is yours to say' }).click();
+    await found.getByText(/^Asked on .*: nobody knows\.$/).waitFor();
+    expect(await found.getByLabel(oath).inputValue()).toBe('unknown');
+    expect(body.evidence).toContainEqual(expect.objectContaining({ kind: 'EV-13', basis: 'issued', issuerRole: 'counsellor' }));
+
+    await page.getByLabel('What does the person want?').selectOption('Does not want it, after independent advice');
+    await page.getByRole('button', { name: 'Record the choice' }).click();
+    await page.getByText('The choice is on record.').waitFor();
+    await stops(page);
+
+    // Shortly before the journey the counsellor asks each of them once more, and hears it if they change their mind.
+    const day = dayFrom(mesh, 1);
+    const { persons, ...family } = baselineCase(mesh) as { persons: object[] };
+    const leaving = await registered(mesh, {
+      ...family,
+      persons: [...persons, { role: 'accompanying', relation: 'child', ageBand: '0-11', bestInterestsOutcome: 'against-return' }],
+      companionsKnown: true,
+      travelWindow: { earliest: day, latest: day },
+    });
+    const contact = { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' };
+    const times = { departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T12:00`, arrivesZone: 'UTC' };
+    const way = { from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11' };
+    const legs = [{ ...way, carrier: 'XX 123', ...times, contact }];
+    expect((await mesh.send('olga.officer', 'post', '/api/journeys', { legs, returns: [leaving] })).status).toBe(201);
+    await letIn(consoles, leaving, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    await show(page, `/returns/${leaving}`);
+    const asked = page.getByRole('region', { name: 'Before the person leaves' });
+    await asked.getByRole('button', { name: /^The person of this case: .* Yes$/ }).click();
+    await asked.getByText('Last answer: Yes').waitFor();
+    await asked.getByRole('button', { name: /^Child, .* No$/ }).click();
+    await asked.getByText('Last answer: No').waitFor();
+    expect(await barriers(page)).toEqual([]);
+    expect(await asked.getByText('Last answer: Yes').count()).toBe(1);
+
+    const phone = await consoles.at('gabor.guardian', `/returns/${client}`, { ...PHONE, language: 'ar' });
+    expect(await barriers(phone)).toEqual([]);
+    const guardian = await consoles.at('gabor.guardian', `/returns/${client}`);
+    // Whoever stands by somebody reads why the return is held up.
+    const freeChoice = guardian.getByRole('button', { name: /^Free choice/ });
+    await guardian.emulateMedia({ media: 'print' });
+    await freeChoice.waitFor();
+    await guardian.emulateMedia({ media: null });
+    await freeChoice.click();
+    await guardian
+      .getByRole('region', { name: /^Free choice/ })
+      .getByText(/^Signs of pressure: Yes/)
+      .waitFor();
+    await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
+    await guardian.getByLabel('On what grounds?').fill('Nobody has asked the child where she wants to live.');
+    await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
+    await guardian.getByText('Your objection is on record.').waitFor();
+
+    // What was found about the child is none of the mother's.
+    await show(guardian, `/returns/${leaving}`);
+    await guardian.getByRole('button', { name: 'Answer what is yours to say' }).click();
+    const finding = 'Best interests of the child: the finding';
+    await guardian.getByText(`Child, 0-11 · ${finding}: Against return`).waitFor();
+    expect(await guardian.getByLabel(finding).count()).toBe(0);
+
+    // A case with a child is an alert to monitors: they arrive where it stands, and take it on with one click.
+    const monitor = await consoles.at('mona.monitor', '/');
+    const waiting = monitor.getByRole('button', { name: /^I take care of it/ });
+    await waiting.first().waitFor();
+    const clicks = await clicksOn(monitor);
+    const taken = monitor.waitForResponse((answer) => answer.url().endsWith('/acknowledgement') && answer.ok());
+    await Promise.all([taken, waiting.first().click()]);
+    expect(await clicks()).toBe(1);
+
+    // A new one comes in by itself, and rings only for whoever asked for that.
+    await monitor.evaluate(`globalThis.rung = 0;
+      globalThis.AudioContext = class extends AudioContext { constructor() { super(); globalThis.rung += 1; } }`);
+    const rung = (): Promise<number> => monitor.evaluate<number>('globalThis.rung');
+    const comes = async (): Promise<void> => {
+      // One that a safeguard bars: what is only told stands below all that is grave, out of sight where that is much.
+      const newest = await registered(mesh, baselineCase(mesh, { without: ['EV-12'] }));
+      await monitor
+        .getByRole('link', { name: new RegExp(newest.slice(-8)) })
+        .first()
+        .waitFor();
+    };
+    await comes();
+    expect(await rung()).toBe(0);
+    await monitor.evaluate("localStorage.setItem('alert-sound', 'on')");
+    await comes();
+    await until(async () => (await rung()) > 0);
+
+    await endsThePlan(guardian);
+    await inState(mesh, leaving, 'withdrawn');
+  });
+}

@@ -1,0 +1,83 @@
+import { inFullRun, until } from '@safeguard/testing';
+import type { Page } from 'playwright-core';
+import { baselineCase, firstVisitDue, inState, registered, requestFor, takenAway } from '../../e2e/cases.js';
+import { barriers, show } from '../browser.js';
+import { reports } from './support.js';
+import type { Scene } from './support.js';
+
+export function liaisonJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  beforeAll(() => {
+    ({ consoles } = scene());
+  });
+
+  inFullRun('a liaison confirms for a partner without an account', async () => {
+    const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
+    const other = await registered(consoles.mesh, baselineCase(consoles.mesh, toVillage));
+    await inState(consoles.mesh, other, 'awaiting-support');
+    const page = await consoles.at('leo.liaison', '/requests');
+    await page.getByRole('listitem').getByRole('link').first().click();
+    await page.getByLabel('Who of them said it?').fill('The head of the house');
+    await page.getByLabel('Number you called').fill('+995 32 0000000');
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Yes, we can do all of this' }).click();
+    await page.getByText('This promise counts when a second person has called the partner back.').waitFor();
+
+    // That the other return was registered is the latest news, and not the gravest.
+    const monitor = await consoles.at('mona.monitor', '/alerts');
+    await monitor.setViewportSize({ width: 1_200, height: 8_000 }); // however many graver ones earlier tests have left
+    await monitor.getByText('Return registered').first().waitFor();
+    const severities = await monitor.getByRole('list', { name: 'Alerts' }).locator('.mantine-Badge-label').allInnerTexts();
+    const gravestFirst = ['Critical', 'High', 'Warning', 'Information'].flatMap((one) => severities.filter((each) => each === one));
+    expect(severities).toEqual(gravestFirst);
+    await monitor.getByLabel('Severity, at least').selectOption('high');
+    await until(async () => {
+      const shown = await monitor.getByRole('list', { name: 'Alerts' }).locator('.mantine-Badge-label').allInnerTexts();
+      return shown.length > 0 && shown.length < severities.length && shown.every((each) => ['Critical', 'High'].includes(each));
+    });
+    await monitor.getByLabel('Severity, at least').selectOption('info');
+
+    // Only what is near the window is in the page; on paper nobody scrolls.
+    const rows = monitor.getByRole('list', { name: 'Alerts' }).getByRole('listitem');
+    await monitor.setViewportSize({ width: 1_200, height: 100 });
+    await until(async () => (await rows.count()) < severities.length);
+    await monitor.evaluate("dispatchEvent(new Event('beforeprint'))");
+    await until(async () => (await rows.count()) >= severities.length);
+    await monitor.evaluate("dispatchEvent(new Event('afterprint'))");
+  });
+
+  inFullRun('a second liaison verifies a confirmation by telephone', async () => {
+    const { mesh } = consoles;
+    const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
+    const client = await registered(mesh, baselineCase(mesh, toVillage));
+    await inState(mesh, client, 'awaiting-support');
+    const { id } = await requestFor(mesh, client, 'leo.liaison');
+    const telephoned = async (page: Page): Promise<void> => {
+      await page.getByLabel('Who of them said it?').fill('The head of the house');
+      await page.getByLabel('Number you called').fill('+995 32 0000000');
+    };
+    const first = await consoles.at('leo.liaison', `/requests/${id}`);
+    await telephoned(first);
+    await first.getByRole('button', { name: 'Yes, we can do all of this' }).click();
+    await first.getByText('Waits for a second call', { exact: true }).waitFor();
+    const second = await consoles.at('lena.liaison', `/requests/${id}`);
+    await second.getByRole('button', { name: 'I called back: it is right' }).click();
+    await second.getByText('Promised').waitFor();
+    await inState(mesh, client, 'ready-for-decision');
+
+    await takenAway(mesh, client);
+    await first.reload();
+    await telephoned(first);
+    await first.getByRole('button', { name: 'Arrived and safe' }).click();
+    await first.getByText('Thank you. It has been recorded.').waitFor();
+    await firstVisitDue(mesh, client);
+    await show(first, '/follow-ups');
+    await first
+      .getByRole('link', { name: new RegExp(client.slice(-8)) })
+      .first()
+      .click();
+    await first.getByRole('group', { name: /^You answer for a partner: ./ }).waitFor();
+    await telephoned(first);
+    await reports(first);
+  });
+}

@@ -1,0 +1,138 @@
+import { baselineCase, caseOf, readyHigh, registered } from '../../e2e/cases.js';
+import { barriers, show } from '../browser.js';
+import { clicksOn, keyboardOf, saying } from '../hands.js';
+import type { Scene } from './support.js';
+
+const PATIENCE_MS = 300_000;
+
+export function officerJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  beforeAll(() => {
+    ({ consoles } = scene());
+  });
+
+  test(
+    'an officer records missing evidence and stops the return',
+    async () => {
+      const { mesh } = consoles;
+      const { persons, ...file } = baselineCase(mesh, { without: ['EV-17'] }) as { persons: object[] };
+      const known = { ageBand: '30-59', travelFitness: 'fit', destinationAdmission: 'national' };
+      const both = [...persons, { role: 'accompanying', relation: 'sibling', ...known }];
+      const caseRef = await registered(mesh, { ...file, persons: both, companionsKnown: true });
+      const page = await consoles.at('omar.officer', '/returns');
+      // By its reference it is found with two clicks: into the field, and on what was found.
+      const clicks = await clicksOn(page);
+      await page.getByLabel(saying('officer:worklist.find-person')).click();
+      await page.keyboard.type(caseRef.slice(-8));
+      await page.getByRole('link', { name: new RegExp(caseRef.slice(-8)) }).click();
+      await page.getByRole('heading', { level: 1, name: new RegExp(caseRef.slice(-8)) }).waitFor();
+      expect(await clicks()).toBe(2);
+      const steps = page.getByRole('navigation', { name: saying('case:steps.title') });
+      // The certificate, and support that nobody has promised yet.
+      await steps.getByRole('link', { name: 'Safeguards 2', exact: true }).waitFor();
+      await page.getByRole('button', { name: /^Fit to travel/ }).click();
+      await page.getByRole('button', { name: /^Record: Certificate of fitness/ }).click();
+      const ask = page.getByRole('form', { name: 'Not there yet? Ask for it by e-mail' });
+      // What is certified by a link is certified of one of them.
+      await ask.getByLabel('Whom does it concern?').selectOption({ label: 'Brother or sister, 30-59' });
+      await ask.getByLabel('How do they know this person?').fill('Patient 4711');
+      await ask.getByLabel('Their e-mail address at work').fill('ada@practice.example');
+      await ask.getByLabel('Needed by').fill(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
+      await ask.getByRole('button', { name: 'Send the link' }).click();
+      await page
+        .getByText(/^Asked for on .* waiting/)
+        .first()
+        .waitFor();
+      const [link = ''] = /https?:\/\/\S+/.exec(await mesh.mail.textTo('ada@practice.example')) ?? [];
+      expect(await (await fetch(new URL(new URL(link).pathname, mesh.address))).text()).toContain('Patient 4711');
+      const record = page.getByRole('form', { name: 'Certificate of fitness to travel' });
+      await record.getByLabel('Whom does it concern?').selectOption('Everybody who travels');
+      await page.getByLabel('What does the document say?').selectOption('favourable');
+      await page.getByLabel('Who issued it?').selectOption('physician');
+      await page.getByLabel('Date on the document').fill(new Date().toISOString().slice(0, 10));
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Save the document' }).click();
+      await page.getByText('Earliest possible day of departure:').waitFor();
+      // The review of the new revision arrives without a reload.
+      await page.getByRole('button', { name: /^Fit to travel/ }).waitFor({ state: 'detached' });
+      await steps.getByRole('link', { name: 'Safeguards 1', exact: true }).waitFor();
+      await page.getByRole('button', { name: 'Show the risk reviews' }).click();
+      await page.getByText(/^Fit to travel: .open. → .satisfied.$/).waitFor();
+      expect(await barriers(page)).toEqual([]);
+
+      await page.getByRole('button', { name: 'Stop the return' }).click();
+      await page.getByLabel('Why must this return be stopped?').fill('She was threatened last night.');
+      await page.getByRole('button', { name: 'Stop the return' }).click();
+      await page.getByText('Somebody stopped this return. End the stop, or let it stay.').waitFor();
+
+      // Another file of hers waits for this one: it has no stop of its own that could be ended there.
+      const another = await registered(mesh, { ...file, persons: both, companionsKnown: true });
+      const senior = await consoles.at('sara.senior', `/returns/${another}`);
+      const danger = senior.getByRole('region', { name: 'Danger?' });
+      await danger.getByRole('link', { name: 'Other files of this person' }).waitFor();
+      await danger.getByRole('button', { name: 'Stop the return' }).waitFor();
+      expect(await danger.getByRole('button', { name: 'Let it go on' }).count()).toBe(0);
+      await senior.getByRole('region', { name: 'Other files of this person' }).waitFor();
+    },
+    PATIENCE_MS,
+  );
+
+  test(
+    'a senior officer queries a proposal, then gives the second signature',
+    async () => {
+      const { caseRef } = await readyHigh(consoles.mesh);
+      const propose = async (answersQuestion: boolean) => {
+        const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+        await page.getByLabel('Approve the return').check();
+        if (answersQuestion) await page.getByLabel('Answer to the question').fill('The duty desk of the partner waits all night.');
+        for (const answer of await page.getByLabel(/^Your answer to/).all())
+          await answer.fill('The safety plan agreed with her answers this.');
+        await page.getByLabel('Reasons').fill('Every safeguard is satisfied and she wants to go.');
+        expect(await barriers(page)).toEqual([]);
+        await page.getByRole('button', { name: 'Record the decision' }).click();
+        await page.getByText('You cannot add the second signature now:').waitFor();
+        await page.getByText('A case of this weight needs a senior officer here.').waitFor();
+        return page;
+      };
+      // She looks away, on that very page: one that stays open goes on reading the case.
+      await show(await propose(false), '/alerts');
+      const { persons } = (await caseOf(consoles.mesh, caseRef)).body;
+      const no = { personRef: persons[0].personRef as string, code: 'CN-06', given: false };
+      expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
+
+      // The second signature needs no mouse.
+      const senior = await consoles.at('sara.senior', '/returns');
+      const hands = keyboardOf(senior);
+      // Also in the middle of a search: what is asked for last is shown.
+      await senior.getByLabel(saying('officer:worklist.find-person')).fill('Nobody At All');
+      await senior.getByText(saying('officer:worklist.not-found')).waitFor();
+      await senior.getByRole('button', { name: 'Waiting for a second signature: 1' }).waitFor();
+      await hands.press(/^Waiting for a second signature: 1$/);
+      await hands.press(new RegExp(`^Case ${caseRef.slice(-8)} Your turn`));
+      await senior.getByText('What happened since').waitFor();
+      const decision = senior.getByRole('region', { name: 'Decision', exact: true });
+      await decision.getByText('The monitor may know who the person is: Does not agree').waitFor();
+      await hands.press(saying('case:decision.second'));
+      await senior.keyboard.press('ArrowDown');
+      await hands.write(saying('case:decision.your-question'), 'Who meets her when the flight is late?');
+      expect(await barriers(senior)).toEqual([]);
+      await hands.press(saying('case:decision.send-question'));
+      await senior.getByText('“Who meets her when the flight is late?”').first().waitFor();
+
+      // Her list says what is new since she last looked.
+      const list = await consoles.at('olga.officer', '/returns');
+      await list
+        .getByRole('link', { name: new RegExp(caseRef.slice(-8)) })
+        .getByText('The proposal was sent back with a question')
+        .waitFor();
+      // The page of the senior officer stays as it is: what a colleague does shows in it.
+      await propose(true);
+      await senior.getByText('Answer to the question: The duty desk of the partner waits all night.').first().waitFor();
+      await hands.press(saying('case:decision.second'));
+      await hands.write(saying('case:decision.reasons'), 'I have read the file and the review myself.');
+      await hands.press(saying('case:decision.send'));
+      await senior.getByText('Yes: the return is approved.').waitFor();
+    },
+    PATIENCE_MS,
+  );
+}

@@ -1,0 +1,190 @@
+import { readFileSync } from 'node:fs';
+import { inFullRun, until } from '@safeguard/testing';
+import pg from 'pg';
+import { baselineCase, registered } from '../../e2e/cases.js';
+import { barriers, show } from '../browser.js';
+import type { Scene } from './support.js';
+
+const COPY = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(4_000, 32)]);
+
+export function oversightJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  let caseRef: string;
+  beforeAll(() => {
+    ({ consoles, caseRef } = scene());
+  });
+
+  inFullRun('a monitor draws a sample and receives a redacted document', async () => {
+    const monitor = await consoles.at('mona.monitor', '/samples');
+    await monitor.getByRole('button', { name: /^Draw the sample/ }).click();
+    await monitor.getByLabel('Numbers by chance').fill('4 1 6 2 2 5 3');
+    expect(await barriers(monitor)).toEqual([]);
+    await monitor.getByRole('button', { name: 'Draw the sample', exact: true }).click();
+    await monitor.getByRole('button', { name: /^Ask for the document/ }).first().click(); // prettier-ignore
+    await monitor.getByLabel('Why do you want to see it?').fill('It was drawn for the monthly sample.');
+    await monitor.getByRole('button', { name: 'Ask for the document', exact: true }).click();
+    await monitor.getByText(/^Asked for\. The authority has ten working days/).waitFor();
+    expect(await barriers(monitor)).toEqual([]);
+
+    const [call] = await consoles.mesh.rows<{ case_ref: string }>(
+      'intake',
+      'SELECT case_ref FROM document_call JOIN planned_return USING (return_id)',
+    );
+    const officer = await consoles.at('olga.officer', '/returns');
+    const wanted = { name: 'A monitor wants to see a document' };
+    await officer.getByRole('button', wanted).click();
+    await officer
+      .getByRole('region', wanted)
+      .getByRole('link', { name: call!.case_ref.slice(-8) })
+      .click();
+    await officer
+      .getByRole('region', wanted)
+      .getByText(/ · .+ · .*20\d\d/)
+      .waitFor();
+    await officer.getByLabel('The copy').setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer: COPY });
+    await officer.getByLabel('Nobody can be recognised in it').check();
+    expect(await barriers(officer)).toEqual([]);
+    await officer.getByRole('button', { name: 'Send the copy' }).click();
+    await officer.getByText('A monitor wants to see a document').waitFor({ state: 'detached' });
+    await show(monitor, `/returns/${call!.case_ref}`);
+    await monitor.getByRole('link', { name: 'Open the copy' }).waitFor();
+    await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
+    await officer.getByLabel('What is wrong with it?').fill('A name can still be read.');
+    expect(await barriers(officer)).toEqual([]);
+    await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
+    await officer.getByRole('button', { name: 'Send the copy' }).waitFor();
+  });
+
+  inFullRun('a monitor suspends and resumes returns to a country', async () => {
+    const { mesh } = consoles;
+    const gone = await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'MD', destinationRegion: 'MD-CU' } }));
+    await mesh.send('olga.officer', 'post', `/api/returns/${gone}/departure-outside`, {
+      by: 'person',
+      knownThrough: 'person',
+      account: 'Left alone.',
+    });
+    const page = await consoles.at('mona.monitor', '/suspensions');
+    await page.getByRole('button', { name: 'Order a stop' }).click();
+    await page.getByLabel('To where?').selectOption('MD');
+    await page.getByLabel('Why? Write no names.').fill('Two people who returned there have been missing since Monday.');
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Order a stop' }).click();
+    await page.getByText(/^The stop binds from now on/).waitFor();
+    await page.getByText(/^Returns already on the way, which it does not stop: [1-9]/).waitFor();
+    await page.getByRole('button', { name: /^End the stop/ }).click();
+    await page.getByLabel('Why can returns go on?').fill('Both were found, and they are well.');
+    await page.getByRole('button', { name: 'End the stop', exact: true }).click();
+    await page.getByText(/^Ended /).waitFor();
+  });
+
+  inFullRun('an auditor verifies the audit log and one entry', async () => {
+    const page = await consoles.at('ada.auditor');
+    await page.getByRole('button', { name: 'Verify the record' }).click();
+    await page.getByText('Nothing was changed').waitFor();
+    await page
+      .getByRole('button', { name: /^Prove it/ })
+      .last()
+      .click();
+    await page.getByText('Proven').waitFor();
+    expect(await barriers(page)).toEqual([]);
+    // Somebody with all rights over the database rewrites an old entry, then puts it back.
+    const outside = new pg.Client({ connectionString: consoles.mesh.database('intake').superUrl });
+    await outside.connect();
+    await outside.query('SET session_replication_role = replica');
+    const rewrite = (from: string, to: string): Promise<unknown> =>
+      outside.query('UPDATE audit_entry SET actor = replace(actor, $1, $2) WHERE audit_entry_id = 1', [from, to]);
+    await rewrite('|', '|not-');
+    await page.getByRole('button', { name: 'Verify the record' }).click();
+    await page.getByText('Changed or taken out: entry 1.').waitFor();
+    await rewrite('|not-', '|');
+    await outside.end();
+    await page.getByRole('button', { name: 'Verify the record' }).click();
+    await page.getByText('Nothing was changed').waitFor();
+    // A key that is not the log's: the same record is not believed.
+    await page.getByRole('button', { name: 'Use what you were given earlier' }).click();
+    await page.getByLabel('The log’s key').fill('PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW');
+    await page.getByRole('button', { name: 'Verify the record' }).click();
+    await page.getByText('A signature is not that of the log.').waitFor();
+  });
+
+  inFullRun('a data protection officer reviews access, exports and erases a case', async () => {
+    await consoles.mesh.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
+    const page = await consoles.at('dina.dpo', '/accesses');
+    await page.getByText('Identity read · for support').first().waitFor();
+    await show(page, '/one-person');
+    await page.getByLabel('Case reference').fill(caseRef);
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'To carry elsewhere' }).click()]);
+    expect(file.suggestedFilename()).toBe(`${caseRef}.json`);
+    const fetched = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Both, with all documents' }).click();
+    expect((await fetched).suggestedFilename()).toBe(`${caseRef}.zip`);
+    await page.getByLabel('Language of the part to read').selectOption('ar');
+    const [toRead] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'To read and print' }).click()]);
+    expect(readFileSync(await toRead.path(), 'utf8')).toContain('<html lang="ar" dir="rtl">');
+    await page.getByRole('button', { name: 'Every disclosure had its basis' }).click();
+    await page.getByText('It is on record.').waitFor();
+    expect(page.url()).not.toContain(caseRef);
+    expect(await barriers(page)).toEqual([]);
+
+    // Of two people with a like name the officer is shown both, and says whether it is one.
+    const alike = async (family: string): Promise<string> => {
+      const identity = { names: [{ given: 'Maria Elena', family }], birthDate: '1999' };
+      return registered(consoles.mesh, { ...baselineCase(consoles.mesh), persons: [{ role: 'principal', identity }] });
+    };
+    const [asked, other] = [await alike('Popescu'), await alike('Ionescu')];
+    await page.getByLabel('Case reference').fill(asked);
+    const isSame = page.getByLabel(`Same person: add case ${other.slice(-8)}`);
+    await page.getByText('Name: Maria Elena Ionescu').waitFor();
+    expect(await barriers(page)).toEqual([]);
+    const files = async (): Promise<string[]> => {
+      const [carried] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'To carry elsewhere' }).click(),
+      ]);
+      const { files: all } = JSON.parse(readFileSync(await carried.path(), 'utf8')) as { files: { caseRef: string }[] };
+      return all.map((file) => file.caseRef);
+    };
+    expect(await files()).toEqual([asked]);
+    await isSame.check();
+    expect(await files()).toEqual([asked, other]);
+
+    const ended = await registered(consoles.mesh, baselineCase(consoles.mesh, { facts: { remedyStatus: 'claim-pending' } }));
+    const reasons = 'She wants to stay with her sister.';
+    const send = (path: string, body: object) => consoles.mesh.send('olga.officer', 'post', `/api/returns/${ended}/${path}`, body, 1);
+    await send('stop', { cause: 'person-missing', reasons });
+    expect((await send('withdrawal', { by: 'person', reasons })).status).toBe(200);
+    const senior = await consoles.at('sara.senior', `/returns/${ended}`);
+    const found = senior.getByRole('button', { name: 'The person was found' });
+    await found.click();
+    await senior.getByLabel('What is known of the person?').fill(reasons);
+    await found.click();
+    await found.waitFor({ state: 'detached' });
+    expect((await send('closing', { reason: 'withdrawn', explanation: reasons })).status).toBe(200);
+    await show(page, '/retention');
+    await page.getByRole('link', { name: `Case ${ended.slice(-8)}` }).click();
+    for (const [nth, name] of ['Keep the file', 'Add a ground'].entries()) {
+      const ground = `The prosecutor wrote about trial ${String(nth)}.`;
+      await page.getByLabel('Which proceedings').fill(ground);
+      await page.getByRole('button', { name }).click();
+      await page.getByText(`· ${ground}`).waitFor();
+      await until(async () => (await page.getByLabel('Which proceedings').inputValue()) === '');
+    }
+    await page.getByLabel('How did each end?').fill('Both judgments are final now.');
+    await page.getByRole('button', { name: 'Take the hold off' }).click();
+    await page.getByText('None stands.').waitFor();
+    await page.getByLabel('Why now?').fill('She asked for it, and nothing speaks against it.');
+    await page.getByRole('button', { name: 'Erase this person’s data' }).click();
+    await page.getByLabel('a claim runs').check();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Erase this person’s data' }).click();
+    await page.getByText('It is done within seconds.').waitFor();
+    const confirm = page.getByRole('button', { name: /^Confirm the erasure/ });
+    await until(async () => {
+      await show(page, '/accesses');
+      await show(page, '/retention');
+      return (await confirm.count()) > 0 || undefined;
+    }, 60_000);
+    await confirm.first().click();
+    await page.getByText(/^Confirmed by dina\.dpo/).waitFor();
+  });
+}

@@ -1,0 +1,249 @@
+import { inFullRun, until } from '@safeguard/testing';
+import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../../e2e/cases.js';
+import { barriers, show } from '../browser.js';
+import { firstLoadOf, loadedBeside } from '../first-load.js';
+import { inLongList, saying } from '../hands.js';
+import { PHONE, reports } from './support.js';
+import type { Scene } from './support.js';
+
+export function partnerJourneys(scene: () => Scene): void {
+  let consoles: Scene['consoles'];
+  let caseRef: string;
+  beforeAll(() => {
+    ({ consoles, caseRef } = scene());
+  });
+
+  test('a coordinator asks a question, confirms support on a phone and names a caseworker', async () => {
+    const page = await consoles.at('carla.coordinator', '/', PHONE);
+    await page.getByRole('listitem').getByRole('link').first().waitFor();
+    expect(await loadedBeside(page, await firstLoadOf('partner-coordinator', 'en'))).toEqual([]);
+    const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
+    // Nothing can be installed from a window that forgets everything, as each of ours is.
+    expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([]);
+    await page.getByRole('listitem').getByRole('link').first().click();
+    await page.getByRole('button', { name: 'Yes, we can do all of this' }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByLabel('A question first').selectOption('interpreter');
+    await page.getByRole('button', { name: 'Send', exact: true }).last().click();
+    await page.getByText('no answer yet').waitFor();
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const yes = officer.getByRole('button', { name: 'Is an interpreter paid for? Yes' });
+    await yes.waitFor();
+    expect(await barriers(officer)).toEqual([]);
+    await yes.click();
+    await yes.waitFor({ state: 'detached' });
+    // Whoever takes care of people there does not answer for the partner.
+    const caseworker = await consoles.at('casper.caseworker', new URL(page.url()).pathname, PHONE);
+    await caseworker.getByText('Your coordinator answers this request.').waitFor();
+    expect(await caseworker.getByRole('button', { name: /^(Yes, we can|Send)/ }).count()).toBe(0);
+    await page.getByRole('button', { name: /^Name somebody/ }).click();
+    await page.getByRole('textbox', { name: 'Caseworker' }).fill('Cora Worker');
+    await page.getByLabel('Psycho-social counselling').uncheck();
+    await page.getByRole('button', { name: 'Yes, we can do what is ticked' }).waitFor();
+    await page.getByLabel('Psycho-social counselling').check();
+    await page.getByLabel('the person arrives by day').check();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Yes, we can do all of this' }).click();
+    await page.getByText('Promised').waitFor();
+    // What they promised, and below it what is needed.
+    expect(await page.getByText(/Psycho-social counselling/).count()).toBe(2);
+    await caseworker.reload();
+    for (const said of ['Promised', 'Caseworker: Cora Worker', 'On condition that the person arrives by day']) {
+      await page.getByText(said).waitFor();
+      await caseworker.getByText(said).waitFor();
+    }
+    expect(await caseworker.getByLabel('We cannot keep it any more').count()).toBe(0);
+    await inState(consoles.mesh, caseRef, 'ready-for-decision');
+    const support = officer.getByRole('region', { name: 'Support at the destination' });
+    await support.getByText('Psycho-social counselling: confirmed').waitFor();
+    await support.getByRole('button', { name: 'Who was asked, and who was not?' }).click();
+    await support
+      .getByText(/: promised to help/)
+      .first()
+      .waitFor();
+    await support.getByRole('note').getByText('the person arrives by day').waitFor();
+  });
+
+  inFullRun('a coordinator declines, proposes dates, confirms and withdraws', async () => {
+    const { mesh } = consoles;
+    const [refused, kept] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
+    const [{ id: toRefuse }, { id: toKeep }] = [await requestFor(mesh, refused), await requestFor(mesh, kept)];
+    const page = await consoles.at('carla.coordinator', `/requests/${toRefuse}`, PHONE);
+    /** Only what was chosen can be sent. */
+    const says = async (what: string, why: string): Promise<void> => {
+      await page.getByLabel(what).selectOption(why);
+      await page.locator('button:enabled', { hasText: /^Send$/ }).click();
+    };
+    await says('No, we cannot', 'No free places');
+    const isRecorded = (): Promise<void> => page.getByText('Thank you. It has been recorded.').waitFor();
+    await isRecorded();
+
+    await show(page, `/requests/${toKeep}`);
+    await page.getByLabel('Arrival from').fill(dayFrom(mesh, 40));
+    await page.getByLabel('Arrival until').fill(dayFrom(mesh, 45));
+    await page.getByRole('button', { name: 'Propose other dates' }).click();
+    await page.getByText('no answer yet').waitFor();
+    await page.getByRole('button', { name: 'Yes, we can do all of this' }).click();
+    await page.getByText('Promised').waitFor();
+    await inState(mesh, kept, 'ready-for-decision');
+    const isKept = (state: string): Promise<unknown> =>
+      until(async () => {
+        const ofCase = 'SELECT state FROM confirmation WHERE case_ref = $1';
+        return (await mesh.rows<{ state: string }>('reintegration-partner', ofCase, [kept]))[0]?.state === state;
+      });
+    const travelWindow = { earliest: dayFrom(mesh, 10), latest: dayFrom(mesh, 12) };
+    expect((await mesh.send('olga.officer', 'patch', `/api/returns/${kept}`, { travelWindow }, 1)).status).toBeLessThan(300);
+    await isKept('moved');
+    // It is among what waits for an answer again.
+    const { id: moved } = await requestFor(mesh, kept);
+    await show(page, '/requests');
+    await page.locator(`a[href="/requests/${moved}"]`).click();
+    await page.getByText(/^The planned dates have changed/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Yes, it still stands' }).click();
+    await page.getByText('Promised').waitFor();
+    await isKept('standing');
+    await says('We cannot keep it any more', 'Not safe with us');
+    await isRecorded();
+    expect(await page.getByText('Promised').count()).toBe(0);
+    await isKept('withdrawn');
+
+    // After a yes to a part the list names that part, and not all that is needed.
+    const { id: inPart } = await requestFor(mesh, await registered(mesh, baselineCase(mesh)));
+    const part = {
+      services: ['SV-01'],
+      coversFrom: dayFrom(mesh, 21),
+      coversTo: dayFrom(mesh, 23),
+      caseworker: 'On duty',
+      alternate: 'Alternate',
+    };
+    expect((await mesh.send('carla.coordinator', 'post', `/api/support-requests/${inPart}/confirmation`, part)).status).toBe(201);
+    await show(page, '/requests');
+    await page.getByRole('radiogroup').getByText(saying('partner:show.all')).click();
+    const row = page.locator(`a[href="/requests/${inPart}"]`);
+    await inLongList(row.getByText('Promised'), 'waitFor');
+    expect(await row.locator('p').last().innerText()).toMatch(saying('terms:SV-01'));
+    expect(await row.locator('p').last().innerText()).not.toContain(' · ');
+  });
+
+  inFullRun('a partner records an arrival after a removal was cancelled', async () => {
+    const { mesh } = consoles;
+    const client = await ready(mesh);
+    const { id } = await requestFor(mesh, client);
+    const left = new Date(mesh.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
+    const desk = await consoles.at('olga.officer', `/returns/${client}`);
+    await desk.getByLabel('What happened?').selectOption('outside');
+    const hour = desk.getByLabel('When did the person leave?');
+    const longAgo = desk.getByRole('checkbox', { name: 'The date is right' });
+    await hour.fill('2024-01-02T10:00');
+    await longAgo.check();
+    await hour.fill('2025-01-02T10:00');
+    await desk.getByLabel('Time zone of departure').last().selectOption('Africa/Abidjan');
+    await desk.getByLabel('Say what happened, and why').fill('The police put her on a plane.');
+    await desk.getByRole('button', { name: 'Record it' }).click();
+    expect(await longAgo.and(desk.locator(':invalid:focus')).count()).toBe(1);
+    await hour.fill(left);
+    await desk.getByRole('button', { name: 'Record it' }).click();
+    const awaited = 'SELECT departed_at AS at FROM arrival WHERE case_ref = $1 AND state = $2';
+    const arrival = (state: string) =>
+      until(async () => (await mesh.rows<{ at: Date }>('reintegration-partner', awaited, [client, state]))[0]);
+    expect((await arrival('expected')).at.toISOString()).toContain(left);
+    await mesh.send('olga.officer', 'post', `/api/returns/${client}/departure-aborted`, { reasons: 'She was taken off it again.' });
+    await arrival('called-off');
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
+    await page.getByText('The journey was called off.').waitFor();
+    expect(await page.getByRole('button', { name: 'Met earlier?' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Arrived and safe' }).click();
+    await page.getByText('Thank you. It has been recorded.').waitFor();
+    await until(async () => (await mesh.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);
+    await inState(mesh, client, 'blocked');
+    // The record is put right, and the halt outlasts the arrival.
+    await takenAway(mesh, client);
+    await arrival('expected');
+    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/arrival`, {
+      condition: 'safe',
+      at: mesh.clock.now().toISOString(),
+    });
+    await inState(mesh, client, 'arrived');
+    const senior = await consoles.at('sara.senior', `/returns/${client}`);
+    const danger = senior.getByRole('alert').getByText('points to danger');
+    await danger.waitFor();
+    await senior.getByRole('button', { name: 'Let it go on' }).click();
+    await senior.getByLabel('Why may it go on?').fill('She had flown after all, and is at the shelter.');
+    await senior.getByRole('button', { name: 'Let it go on' }).click();
+    await danger.waitFor({ state: 'detached' });
+  });
+
+  inFullRun('a caseworker reports a no-show, a late arrival and a follow-up', async () => {
+    const { mesh } = consoles;
+    const client = await ready(mesh);
+    await takenAway(mesh, client);
+    const { id } = await requestFor(mesh, client);
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
+    const says = async (what: string): Promise<void> => {
+      await page.getByRole('button', { name: what }).click();
+      await page.getByText('Thank you. It has been recorded.').waitFor();
+    };
+    await says('Nobody came');
+    await until(async () => {
+      const alerts = await mesh.get('mona.monitor', `/api/alerts?caseRef=${client}`);
+      return (alerts.body.items as { code: string }[]).some(({ code }) => code === 'AL-17');
+    });
+    // The same buttons are there still: whom nobody met may come after all. Said while an earlier word is on its way, both arrive.
+    let goOn = (): void => undefined;
+    const isHeld = new Promise<void>((resolve) => (goOn = resolve));
+    const isOnItsWay = page.waitForRequest('**/arrival');
+    let said = 0;
+    await page.route('**/arrival', (route) => ((said += 1) === 1 ? isHeld.then(() => route.continue()) : route.continue()));
+    await page.getByRole('button', { name: 'Nobody came' }).click();
+    await isOnItsWay;
+    await show(page, '/requests');
+    await show(page, `/requests/${id}`);
+    await page.getByRole('button', { name: 'Arrived and safe' }).click();
+    goOn();
+    await inState(mesh, client, 'arrived');
+    await page.getByText('Thank you. It has been recorded.').waitFor();
+    // That evening she is threatened: it is too late for a stop, and no visit is due yet.
+    await page.reload();
+    await page.getByText('Is the person in danger?').first().waitFor();
+    expect(await page.getByRole('heading', { name: /Stop the return/ }).count()).toBe(0);
+    await firstVisitDue(mesh, client);
+    await show(page, '/follow-ups');
+    await page
+      .getByRole('link', { name: new RegExp(client.slice(-8)) })
+      .first()
+      .click();
+    // Where the person is found stands there too for whoever opens the page anew, however many others are to be asked first.
+    const isFirst = (url: URL): boolean => url.pathname === '/api/follow-ups' && !url.searchParams.has('cursor');
+    await page.route(isFirst, (route) => route.fulfill({ json: { items: [], nextCursor: 'more' } }));
+    await page.route('**/api/follow-ups?cursor=more', async (route) => {
+      const response = await route.fetch({ url: new URL('/api/follow-ups', route.request().url()).href });
+      await route.fulfill({ response });
+    });
+    await page.reload();
+    const whom = page.getByRole('link', { name: /^Whom is it about\? See request SR-\d{6}$/ });
+    expect(await whom.getAttribute('href')).toBe(`/requests/${id}`);
+    await page.unrouteAll();
+    await reports(page);
+    await show(page, `/requests/${id}`);
+    await page.getByText(`Case ${client.slice(-8)}`).waitFor();
+
+    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/concern`, { safety: 'harmed' });
+    const monitor = await consoles.at('mona.monitor', `/returns/${client}`);
+    await monitor.getByText('A partner reported danger').first().waitFor();
+    await monitor
+      .getByText(/^Harmed · .*[Hh]arbour/)
+      .first()
+      .waitFor();
+  });
+
+  inFullRun('a coordinator marks a bed as taken', async () => {
+    const page = await consoles.at('carla.coordinator', '/places', PHONE);
+    const fewer = page.getByRole('button', { name: /^One fewer free on/ }).first();
+    await fewer.waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await fewer.click();
+    const counted = `SELECT FROM capacity_month WHERE true = ANY (told)`;
+    await until(async () => ((await consoles.mesh.rows('reintegration-partner', counted)).length === 1 ? true : undefined));
+  });
+}

@@ -1,0 +1,486 @@
+import { randomUUID } from 'node:crypto';
+import { until } from '@safeguard/testing';
+import {
+  baselineCase,
+  caseOf,
+  changedByTwo,
+  confirmed,
+  dayFrom,
+  firstVisitDue,
+  inState,
+  ready,
+  registered,
+  requestFor,
+  takenAway,
+} from '../e2e/cases.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
+import { inLongList, saying } from './hands.js';
+import { left } from './support-cases.js';
+
+describe('arrival and follow-up', () => {
+  let consoles: ConsoleInBrowser;
+  beforeAll(async () => {
+    consoles = await ConsoleInBrowser.start();
+  });
+  afterAll(() => consoles.stop());
+  afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
+
+  test('queues danger reports offline and sends each one', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('carla.coordinator', `/requests/${id}`, { width: 360 });
+    const danger = page.getByRole('region', { name: 'Is the person in danger?' });
+    await danger.waitFor();
+    await page.getByText('Albania, Tiranë').waitFor();
+    await page.getByText('People who come along and depend on the person').waitFor();
+    await page.context().setOffline(true);
+    for (const [turn, what] of ['Threatened', 'Harmed'].entries()) {
+      await danger.getByLabel('What has happened?').selectOption(what);
+      await danger.getByRole('button', { name: 'Send', exact: true }).click();
+      await page.getByText(`Not sent yet: ${turn + 1}`).waitFor();
+    }
+    await danger.getByText(/^Nobody has been called yet/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    // A proxy that answers in the gateway's place has delivered nothing.
+    await page.route('**/concern', (route) => route.fulfill({ status: 502, headers: { 'content-length': '0' } }), { times: 2 });
+    await page.context().setOffline(false);
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);
+    expect(said).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
+
+    // The gateway's key is replaced while a report waits.
+    await page.route('**/concern', (route) => route.abort());
+    await danger.getByLabel('What has happened?').selectOption('Harmed');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await page.getByText('Not sent yet: 1').waitFor();
+    const me = await page.evaluate<object>(`fetch('/auth/me').then((answer) => answer.json())`);
+    await page.route('**/auth/me', (route) => route.fulfill({ json: { ...me, keepingKeys: [btoa('k'.repeat(32))] } }));
+    await page.reload();
+    const lost = page.getByRole('alert').filter({ hasText: 'was not sent and can no longer be opened' });
+    await lost.getByText(caseRef.slice(-8)).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await lost.getByRole('button', { name: 'Discard this report' }).click();
+    await lost.waitFor({ state: 'detached' });
+    await page.unroute('**/concern');
+
+    // A device that can keep nothing sends at once, and says where it could not.
+    await page.evaluate(`{
+        const { put } = IDBObjectStore.prototype;
+        IDBObjectStore.prototype.put = function (...kept) {
+          const request = put.apply(this, kept);
+          request.addEventListener('success', () => this.transaction.abort());
+          return request;
+        };
+      }`);
+    await page.context().setOffline(true);
+    await danger.getByLabel('What has happened?').selectOption('contacted-by-traffickers');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByRole('alert', { name: 'The server cannot be reached' }).waitFor();
+    await page.context().setOffline(false);
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
+
+    // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
+    await page.getByText('We cannot keep it any more').waitFor();
+    await mesh.rows(
+      'reintegration-partner',
+      `UPDATE confirmation SET state = 'lapsed', ended_at = now(), valid_until = now(), due_at = NULL WHERE case_ref = $1`,
+      [caseRef],
+    );
+    await page.reload();
+    await page.getByText(/^Your promise has ended, and another partner is being looked for/).waitFor();
+    expect(await page.getByText('Yes, it still stands').count()).toBe(0);
+    const reasons = page.getByLabel('We cannot keep it any more').locator('option:not([value=""])');
+    expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
+    expect(await barriers(page)).toEqual([]);
+
+    const profile = await consoles.at('ana.analyst', '/countries/AL');
+    await profile.getByText(/^Cases that partners reported: up to 5, the latest in /).waitFor();
+    expect(await barriers(profile)).toEqual([]);
+  });
+
+  test('shows withdrawn consent and review differences in the history', async () => {
+    const { mesh } = consoles;
+    const facts = { destinationCountry: 'GE', destinationRegion: 'GE-TB' };
+    const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
+    const { persons } = await inState(mesh, caseRef, 'awaiting-support');
+    const no = { personRef: persons[0].personRef as string, code: 'CN-06', given: false };
+    expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
+    const worse = {
+      ...{ indicator: 'wgi-political-stability', value: '2', publisher: 'invented', edition: 'newer', referencePeriod: 'last year' },
+      ...{ referenceEnd: dayFrom(mesh, 0), licence: 'none', source: 'invented for this test' },
+    };
+    expect((await mesh.send('ana.analyst', 'post', '/api/countries/GE/indicators', worse)).status).toBe(201);
+    await until(async () => (await mesh.get('olga.officer', `/api/risk-reviews?caseRef=${caseRef}`)).body.items.length === 2);
+
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByText('The monitor may know who the person is: Does not agree').waitFor();
+    await page.getByRole('button', { name: 'Show the risk reviews' }).click();
+    const reviews = page.getByRole('region', { name: 'Risk reviews' });
+    await reviews.getByText(/^Political stability and absence of violence, rank in per cent: .* → .2 /).waitFor();
+    expect(await reviews.getByRole('listitem').allInnerTexts()).not.toContainEqual(expect.stringMatching(/^(D\d|[a-z]+-)/));
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test('records a missed contact and a later follow-up', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const arrival = { condition: 'safe', at: mesh.clock.now().toISOString() };
+    expect((await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, arrival)).status).toBe(201);
+    await firstVisitDue(mesh, caseRef);
+    const page = await consoles.at('carla.coordinator', '/follow-ups');
+    const opened: string[] = [];
+    const open = async () => {
+      const link = page.locator(`li a${opened.map((href) => `:not([href="${href}"])`).join('')}`).first();
+      opened.push((await link.getAttribute('href'))!);
+      await link.click();
+    };
+    const send = async () => {
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Send the report' }).click();
+      await page.getByText('Thank you. It has been recorded.').waitFor();
+    };
+    await open();
+    await page.getByLabel('By telephone').check();
+    await page.getByLabel('Safe', { exact: true }).check();
+    await page.getByLabel('Not reached').check();
+    await page.getByRole('region', { name: 'Is the person in danger?' }).waitFor();
+    expect(await page.getByText('Is the person safe?').count()).toBe(0);
+    await send();
+
+    // It stays on the list, for the day on which she is found.
+    await show(page, '/follow-ups');
+    await page.locator(`li a[href="${opened[0]!}"]`).getByText('Not reached').click();
+    await page.getByLabel('Not reached').check();
+    await page.getByText(/^That is on record already/).waitFor();
+    await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
+    // She is not found by a call whose hour nobody gave, or that was made before she was missed.
+    await page.getByLabel('By telephone').check();
+    await page.getByLabel('Safe', { exact: true }).check();
+    await page.getByLabel('None', { exact: true }).check();
+    await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
+    await page.getByLabel('When did you reach the person?').fill('2026-01-05T10:00');
+    await page.getByRole('button', { name: 'Send the report' }).click();
+    await page
+      .getByText(/This is too long ago/)
+      .last()
+      .waitFor();
+    await page.getByRole('button', { name: 'Discard this report' }).click();
+    await page.getByText('This was not accepted').waitFor({ state: 'hidden' });
+
+    await show(page, '/follow-ups');
+    await open();
+    await page.getByText(/^This visit can be reported from/).waitFor();
+    await page.getByLabel('By telephone').check();
+    await page.getByLabel('Safe', { exact: true }).check();
+    await page
+      .getByRole('radiogroup', { name: /^Signs/ })
+      .getByLabel('Not known')
+      .check();
+    await page.getByRole('button', { name: 'More questions' }).click();
+    await page.getByLabel('Housing').selectOption('Stable');
+    await page.getByLabel('How does the person rate it').selectOption('4');
+    await page.getByLabel('Psycho-social counselling').selectOption('Partly');
+    await send();
+    const reports = await mesh.rows<{ report: object }>(
+      'reintegration-partner',
+      `SELECT report FROM follow_up WHERE case_ref = $1 AND state = 'recorded' ORDER BY month DESC`,
+      [caseRef],
+    );
+    expect(reports.map(({ report }) => report)).toEqual([
+      { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' },
+      {
+        contact: 'call',
+        safety: 'safe',
+        retrafficking: 'unknown',
+        happenedAt: expect.any(String),
+        housing: 'stable',
+        rating: 4,
+        services: [{ service: 'SV-08', delivered: 'partly' }],
+      },
+    ]);
+
+    // That was before its time, so the visit is still to be made. A report that comes too late for it is shown the way for danger.
+    await show(page, '/follow-ups');
+    await show(page, opened[1]!);
+    await page.getByLabel('By telephone').check();
+    await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
+    await until(async () => {
+      // Back in the network, a list that is some seconds old is fetched anew.
+      await page.evaluate("dispatchEvent(new Event('offline')); dispatchEvent(new Event('online'))");
+      return page.getByText(/^This visit can be reported from/).isHidden();
+    }, 60_000);
+    await page.getByLabel('Safe', { exact: true }).check();
+    await page
+      .getByRole('radiogroup', { name: /^Signs/ })
+      .getByLabel('None', { exact: true })
+      .check();
+    await page.getByRole('button', { name: 'Send the report' }).click();
+    await page
+      .getByText(/has alerted nobody/)
+      .nth(1)
+      .waitFor();
+    await page.getByRole('region', { name: 'Is the person in danger?' }).waitFor();
+  });
+
+  test('uses the destination’s time zone for the arrival', async () => {
+    const caseRef = await ready(consoles.mesh);
+    const page = await consoles.at('olga.officer', '/returns');
+    await page.getByRole('button', { name: 'Choose several' }).click();
+    await page.getByLabel(`Choose case ${caseRef.slice(-8)}`).check();
+    await page.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).selectOption('journey');
+    const zones = page.getByLabel('Time zone of arrival');
+    const chosen = async () => Promise.all((await zones.all()).map((zone) => zone.inputValue()));
+    await zones.waitFor();
+    expect(await chosen()).toEqual(['Europe/Tirane']);
+    await page.getByRole('button', { name: 'Add a leg' }).click();
+    await zones.last().waitFor();
+    expect(await chosen()).toEqual(['', 'Europe/Tirane']);
+    // A stop is asked for its region too: it may be a place of risk.
+    const first = page.getByRole('group', { name: 'Leg 1' });
+    await first.getByLabel('Country of arrival').selectOption('AL');
+    await first.getByLabel('Region of arrival').selectOption('AL-02');
+  });
+
+  test('lets a liaison answer for either of two partners', async () => {
+    const { mesh } = consoles;
+    const [past, future] = [dayFrom(mesh, -1), dayFrom(mesh, 700)];
+    const papers = { codeOfConductOn: past, conflictDeclaredOn: past, vettingExpiresOn: future, registrationExpiresOn: future };
+    const alike = { ...papers, dataProtectionUntil: future, hasAccount: false, languages: ['en'], specialisations: ['trafficking'] };
+    const names = ['Hamlet', 'Hearth'];
+    for (const name of names) {
+      const partner = { ...alike, name, organisation: `ngo-${name.toLowerCase()}`, places: [{ country: 'AM', label: 'Office' }] };
+      const { body } = await mesh.send('otto.operator', 'post', '/api/partners', partner);
+      const path = `/api/partners/${String(body.partnerId)}`;
+      expect((await mesh.send('otto.operator', 'post', `${path}/services`, { code: 'SV-01', places: 5 })).status).toBe(201);
+      await changedByTwo(mesh, (await mesh.get('otto.operator', path)).body as { partnerId: string; version: number }, {
+        status: 'vetted',
+      });
+    }
+    const facts = { destinationCountry: 'AM', destinationRegion: 'AM-ER', languages: ['en'] };
+    await requestFor(mesh, await registered(mesh, baselineCase(mesh, { facts })), 'leo.liaison');
+    for (const name of names) {
+      const page = await consoles.at('leo.liaison', '/requests');
+      await inLongList(page.getByRole('link', { name }), 'click');
+      await page.getByRole('group', { name: `You answer for a partner: ${name}` }).waitFor();
+    }
+  });
+
+  test('records a meeting without handover, then re-trafficking', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
+    await page.getByRole('button', { name: 'Met earlier?' }).click();
+    await page.getByLabel('When was the person met?').fill('2002-01-01T10:00');
+    await page.getByRole('button', { name: 'Met, but not in our care' }).click();
+    await until(async () =>
+      (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),
+    );
+    const danger = page.getByRole('region', { name: 'Is the person in danger?' });
+    await danger.getByLabel('What has happened?').selectOption('Signs of being trafficked again: Suspected');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    const said = 'SELECT state, safety, retrafficking FROM concern JOIN arrival USING (case_ref) WHERE case_ref = $1';
+    expect(await mesh.rows('reintegration-partner', said, [caseRef])).toEqual([
+      { state: 'not-met', safety: 'unknown', retrafficking: 'suspected' },
+    ]);
+    await until(async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}/timeline`)).text.includes('arrival-concern'));
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.locator('[aria-labelledby=timeline]').getByText('Signs of being trafficked again: Suspected').waitFor();
+  });
+
+  test('asks for the arrival time when the device clock is fast', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
+    const { id } = await requestFor(mesh, caseRef);
+    const rows = (sql: string) => mesh.rows('reintegration-partner', `${sql} WHERE case_ref = $1`, [caseRef]);
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
+    const [safe, hour] = [page.getByRole('button', { name: 'Arrived and safe' }), page.getByLabel('When was the person met?')];
+    await page.getByRole('button', { name: 'Met earlier?' }).click();
+    await hour.press('1');
+    await safe.click();
+    await Promise.all([page.waitForResponse('**/arrival'), page.getByRole('button', { name: 'Nobody came' }).click()]);
+    await hour.waitFor({ state: 'detached' });
+    expect(await rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
+
+    const at = new Date(mesh.clock.now().getTime() + 600_000).toISOString();
+    await page.route('**/arrival', (route) => route.continue({ postData: { condition: 'safe', at } }), { times: 1 });
+    await safe.click();
+    const timeZone = await page.locator(`#${(await hour.getAttribute('aria-describedby'))!}`).innerText();
+    expect(await barriers(page)).toEqual([]);
+    const met = new Date(`${dayFrom(mesh, -2)}T14:30:00Z`);
+    await hour.fill(met.toLocaleString('sv', { timeZone }).slice(0, 16).replace(' ', 'T'));
+    await safe.click();
+    await inState(mesh, caseRef, 'arrived');
+    expect(await rows('SELECT arrived_at AS at FROM arrival')).toEqual([{ at: met }]);
+  });
+
+  test('reports a worrying arrival and a missing confirmation', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
+    await partner.getByRole('button', { name: 'Met, but not in our care' }).click();
+    await partner.getByText(saying('partner:arrival.recorded')).waitFor();
+    await partner.getByRole('button', { name: 'In our care, but something worries us' }).click();
+    await inState(mesh, caseRef, 'arrived');
+    const worry = 'The person has arrived, but something worries the partner';
+    const monitor = await consoles.at('mona.monitor', '/alerts');
+    await monitor.getByRole('button', { name: `I take care of it: ${worry}` }).waitFor();
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.locator('[aria-labelledby=timeline]').getByText(worry).waitFor();
+
+    const other = randomUUID();
+    const none = partner.getByText(`No promise of yours stands for case ${other.slice(-8)}.`);
+    const isOfCase = (url: URL): boolean => url.searchParams.has('caseRef');
+    await partner.route(isOfCase, (route) => route.fulfill({ status: 500, json: {} }));
+    await show(partner, `/requests?case=${other}`);
+    const again = partner.getByRole('button', { name: 'Try again' });
+    await again.waitFor();
+    expect(await none.count()).toBe(0);
+    await partner.unroute(isOfCase);
+    await again.click();
+    await none.waitFor();
+    expect(await barriers(partner)).toEqual([]);
+  });
+
+  test('asks about every traveller and a child’s guardian on arrival', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('casper.caseworker', '/requests', { width: 360 });
+    await page.route(`**/api/support-requests/${id}`, async (route) => {
+      const { body } = await mesh.get('casper.caseworker', `/api/support-requests/${id}`);
+      await route.fulfill({ json: { ...body, dependants: 2, toGuardian: true } });
+    });
+    await show(page, `/requests/${id}`);
+    const arrival = page.getByRole('region', { name: 'People expected: 3' });
+    await arrival.getByRole('button', { name: 'safe with the confirmed guardian' }).waitFor();
+    for (const [name, reason] of [
+      ['somebody is missing', 'somebody-missing'],
+      ['not handed to the confirmed guardian', 'handover-refused'],
+    ] as const) {
+      await arrival.getByRole('button', { name }).click();
+      await until(async () => (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).text.includes(reason));
+    }
+    expect(await mesh.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
+      { state: 'not-met' },
+    ]);
+    const worry = arrival.getByRole('button', { name: 'is with the confirmed guardian, but something worries us' });
+    await arrival.getByRole('button', { name: saying('partner:arrival.earlier') }).click();
+    await arrival.getByLabel(saying('partner:arrival.hour')).fill(`${dayFrom(mesh, -1)}T08:00`);
+    await worry.click();
+    await arrival.getByText('the arrival is not confirmed').waitFor();
+    await arrival.getByLabel(saying('partner:arrival.hour')).fill('');
+    await page.route(`**/api/support-requests/${id}`, (route) => route.abort());
+    await worry.click();
+    await inState(mesh, caseRef, 'arrived');
+    await page.getByRole('button', { name: 'Try again' }).waitFor();
+    expect(await arrival.getByRole('status').innerText()).toMatch(saying('partner:arrival.recorded'));
+  });
+
+  test('requires a new confirmation and decision for added services', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `/api/returns/${caseRef}/decision`,
+      approval,
+      (await caseOf(mesh, caseRef)).body.revision as number,
+    );
+    await inState(mesh, caseRef, 'approved');
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    for (const service of ['Trauma and mental-health care', 'Specialist treatment and medicine']) {
+      await page.getByLabel('Further help that the person needs').selectOption(service);
+      await page.getByRole('button', { name: 'Require it too' }).click();
+      await page.locator('[aria-labelledby=support]').getByRole('listitem').filter({ hasText: service }).first().waitFor();
+    }
+    expect(await barriers(page)).toEqual([]);
+    expect(await page.getByLabel('Further help that the person needs').innerText()).not.toMatch(/tracing|guardian|Trauma/i);
+    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
+    await confirmed(mesh, caseRef);
+    await until(async () => (await caseOf(mesh, caseRef)).body.support.uncovered.length === 0);
+    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
+  });
+
+  test('blocks signature and departure while a confirmation is in doubt', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    // Without the alert, on which an open page would fetch it.
+    const doubt = () =>
+      mesh.rows('reintegration-partner', 'UPDATE confirmation SET in_doubt = true, times_doubted = times_doubted + 1 WHERE case_ref = $1', [
+        caseRef,
+      ]);
+    await doubt();
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const awaited = 'A partner has to say whether its promise still stands.';
+    await page.locator('[aria-labelledby=decision]').getByText(awaited).waitFor();
+    await page.getByText('the partner has to confirm it again').first().waitFor();
+    expect([await page.getByLabel('Approve the return').count(), await page.getByText('Nothing stands in the way').count()]).toEqual([
+      0, 0,
+    ]);
+
+    const partner = await consoles.at('carla.coordinator', `/requests/${(await requestFor(mesh, caseRef)).id}`);
+    const stands = partner.getByRole('button', { name: 'Yes, it still stands' });
+    await stands.waitFor();
+    // A second doubt looks like the first: the name tells that the page has fetched it.
+    await doubt();
+    await partner.route('**/api/support-requests/*', async (route) => {
+      const { body } = await mesh.get('carla.coordinator', new URL(route.request().url()).pathname);
+      await route.fulfill({ json: { ...body, confirmation: { ...body.confirmation, alternate: 'Fetched Behind' } } });
+    });
+    await partner.evaluate(`{
+      const { now } = Date;
+      Date.now = () => now() + 10_000;
+      document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+      setTimeout(() => (Date.now = now));
+    }`);
+    await partner.getByText('Fetched Behind').waitFor();
+    await partner.unroute('**/api/support-requests/*');
+    await stands.click();
+    await partner.getByText(saying('refusals:doubt-not-seen')).waitFor();
+    await stands.click();
+    await partner.getByText(saying('partner:keep.in-doubt')).waitFor({ state: 'detached' });
+
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+    const { revision } = (await caseOf(mesh, caseRef)).body;
+    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approval, revision as number);
+    await page.getByText('Yes: the return is approved.').waitFor();
+    await doubt();
+    await page.reload();
+    await page.locator('[aria-labelledby=departure]').getByText(awaited).waitFor();
+  });
+
+  test('starts family tracing on consent and stops it on withdrawal', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const form = page.getByRole('form', { name: 'The person decides about each service' });
+    await form.getByLabel('Service').selectOption('SV-15');
+    await form.getByLabel('Where is what the person signed filed?').fill('Form 7 of the file');
+    await form.getByRole('button', { name: 'Record the choice' }).click();
+    await until(async () => (await caseOf(mesh, caseRef)).body.support?.uncovered.includes('SV-15'));
+    await confirmed(mesh, caseRef);
+    await takenAway(mesh, caseRef);
+    const handed = async () => (await mesh.get('carla.coordinator', `/api/returns/${caseRef}/handover`)).body.services as string[];
+    await until(async () => (await handed()).includes('SV-15'));
+
+    await page.reload();
+    expect(await form.getByLabel('What does the person want?').innerText()).not.toContain('Wants it');
+    await form.getByRole('button', { name: 'Record the choice' }).click();
+    await form.getByText(/This ends the search/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await until(async () => !(await handed()).includes('SV-15'));
+    expect(await handed()).toContain('SV-23');
+    const partner = await consoles.at('carla.coordinator', '/alerts');
+    await inLongList(partner.getByText(saying('alerts:do.tracing-over')), 'waitFor');
+  });
+});
