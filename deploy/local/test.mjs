@@ -1,6 +1,6 @@
 /**
  * `npm test`: everything a change must hold, from a bare clone. `npm test -- <jest arguments>` runs only those tests;
- * TEST_FULL=1 (`npm run test:full`) asks for the stated counts instead of the reduced ones; TEST_SEED draws other random cases.
+ * TEST_FULL=1 (`npm run test:full`) adds the exhaustive tests. See docs/development/testing.md.
  */
 import './build/check-node.mjs';
 import { spawn } from 'node:child_process';
@@ -13,7 +13,6 @@ import { postgresPrograms } from './servers/postgres-programs.mjs';
 import { abandonPrograms, ended, ProgramFailed, runToEnd } from './runtime/processes.mjs';
 import { paint, say, step } from './runtime/progress.mjs';
 import { brokerPrograms } from './servers/rabbitmq-packages.mjs';
-import { mayRunAgain } from './second-chance.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
@@ -123,26 +122,11 @@ async function jest(args) {
   }
 }
 
-/**
- * Two cores run four services, a broker and a database beside each other, and a test may lose its time to its neighbours. Up to
- * three files that failed run once more, alone; what passes then is named in the last lines, so that it is mended, not forgotten.
- * Whoever names tests is mending them, and gets the first answer.
- */
 async function runTests(args) {
   const files = await jest(args);
-  if (!files) return { passed: 0, failed: 1, unsteady: [] };
+  if (!files) return { passed: 0, failed: 1 };
   if (args.length === 0) say(`\nLongest: ${slowest(files)}`);
-  const failing = files.filter(({ status }) => status === 'failed');
-  const paths = failing.map(({ name }) => name);
-  if (!mayRunAgain(failing) || stopped || args.length > 0) return { ...verdict(askedFor(files, args)), unsteady: [] };
-  say(`\nOnce more, alone: ${paths.map((path) => relative(REPOSITORY, path)).join(', ')}`);
-  const alone = await jest(['--runInBand', '--runTestsByPath', ...paths]);
-  if (!alone || verdict(alone).failed > 0) return { ...verdict(files), unsteady: [] };
-  const unsteady = failing.map(({ name, assertionResults }) => {
-    const titles = assertionResults.filter(({ status }) => status !== 'passed').map(({ fullName }) => fullName);
-    return `${relative(REPOSITORY, name)}: ${titles.join('; ') || 'did not run'}`;
-  });
-  return { ...verdict([...files.filter((file) => !failing.includes(file)), ...alone]), unsteady };
+  return verdict(askedFor(files, args));
 }
 
 /** Installing leaves a core idle. What cannot be fetched is tried again by whoever needs it, and they say what went wrong. */
@@ -159,9 +143,8 @@ async function main(args) {
   const failedChecks = args.length === 0 ? await runChecks() : 0;
   await step('Fetching database, broker and browser', () => fetching);
   if (stopped) return 130;
-  const { passed, failed, unsteady } = await runTests(args);
+  const { passed, failed } = await runTests(args);
   if (stopped) return 130;
-  for (const test of unsteady) say(`${paint(33, '!')} failed beside the others, passed alone: ${test}`);
   if (!existsSync(PUBLISHERS_FILES)) say(`${paint(33, '!')} ${NO_FILES}`);
   say(`\nAfter ${seconds(began)}${failedChecks > 0 ? `, ${failedChecks} of ${CHECKS.length} checks failed (above)` : ''}:`);
   say(`${passed} passed, ${failed + failedChecks} failed`);

@@ -1,3 +1,0 @@
-export function mayRunAgain(
-  failing: readonly { name: string; assertionResults: readonly { status: string; fullName: string }[] }[],
-): boolean;
