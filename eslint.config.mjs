@@ -1,5 +1,7 @@
 import tseslint from 'typescript-eslint';
 
+/** A leading underscore says that the place matters and the value does not. */
+const UNUSED = ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_', ignoreRestSiblings: true }];
 const OUTSIDE_PLATFORM = [
   { selector: "MemberExpression[object.name='process'][property.name='env']", message: 'Read configuration through a config class.' },
   { selector: "MemberExpression[object.name='console']", message: 'Use the logger.' },
@@ -18,24 +20,23 @@ const IN_CATALOGUES = [
   `:matches(JSXElement, JSXFragment) > JSXExpressionContainer > TemplateLiteral > TemplateElement[value.raw=${WORDS}]`,
 ].map((selector) => ({ selector, message: 'Words stand in the catalogues of all nine languages (strings/*.json).' }));
 
-/**
- * Where the services and the console do their work. Of the rules that need types, only the one nobody may do without: .oxlintrc.json has it
- * for everything, and all others, where they take seconds. Tests are read there alone; `npm test` takes no test that does not run.
- */
+/** Rules that need no types. Oxlint (.oxlintrc.json) runs the type-aware rules, and lints the TypeScript tests. */
 export default tseslint.config(
-  { ignores: ['dist/', 'node_modules/', '.data/', '.cache/', 'coverage/', 'apps/console/src/shared/api/schema.d.ts'] },
-  { ignores: ['**/*.spec.ts', '**/*.e2e-spec.ts', 'test/', 'apps/*/test/', 'libs/*/test/', 'deploy/'] },
+  { ignores: ['dist/', 'dist.*/', 'node_modules/', '.data/', '.cache/', 'coverage/', 'apps/console/src/shared/api/schema.d.ts'] },
+  { ignores: ['**/*.spec.ts', '**/*.e2e-spec.ts', '**/test/**/*.ts', '**/*.d.mts'] },
+  {
+    files: ['**/*.mjs'],
+    extends: [tseslint.configs.recommended],
+    rules: { '@typescript-eslint/no-unused-vars': UNUSED },
+  },
   {
     files: ['apps/**/*.ts', 'libs/**/*.ts'],
     ignores: ['apps/console/**'],
     extends: [tseslint.configs.strict],
-    languageOptions: { parserOptions: { project: './tsconfig.json', tsconfigRootDir: import.meta.dirname, jsDocParsingMode: 'none' } },
     rules: {
-      '@typescript-eslint/no-floating-promises': 'error',
       '@typescript-eslint/no-extraneous-class': ['error', { allowWithDecorator: true, allowEmpty: true, allowStaticOnly: true }],
       '@typescript-eslint/no-non-null-assertion': 'error',
-      // A leading underscore says that the place matters and the value does not.
-      '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_', ignoreRestSiblings: true }],
+      '@typescript-eslint/no-unused-vars': UNUSED,
       'max-lines': ['warn', { max: 250, skipBlankLines: true, skipComments: true }],
       'max-lines-per-function': ['warn', { max: 60, skipBlankLines: true, skipComments: true }],
       'no-restricted-syntax': ['error', ...OUTSIDE_PLATFORM],

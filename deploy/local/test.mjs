@@ -20,8 +20,8 @@ const bin = (path) => join(REPOSITORY, 'node_modules', path);
 const CHECKS = [
   ['Lint', bin('eslint/bin/eslint.js'), ['.', '--max-warnings', '1000', '--quiet']],
   ['Lint with types', bin('oxlint/bin/oxlint'), ['--quiet']],
-  ['Types', bin('typescript7/bin/tsc'), ['--noEmit', '-p', '.', '--checkers', '1']],
-  ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console', '--checkers', '1']],
+  ['Types', bin('typescript7/bin/tsc'), ['-p', 'tsconfig.source.json', '--checkers', '1']],
+  ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console/tsconfig.source.json', '--checkers', '1']],
   ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruise.mjs'), ['apps', 'libs', 'test']],
   ['Dead code', bin('knip/bin/knip.js'), []],
   ['Format', bin('oxfmt/bin/oxfmt'), ['--check']],
