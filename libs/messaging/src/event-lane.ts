@@ -93,7 +93,7 @@ export class EventLane {
     this.stop.abort();
   }
 
-  private isIdle(): boolean {
+  isIdle(): boolean {
     return this.running + this.moving + this.waiting.size === 0;
   }
 

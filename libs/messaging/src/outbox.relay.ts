@@ -46,15 +46,19 @@ export class OutboxRelay {
   ) {}
 
   start(): void {
-    this.timer = setInterval(() => {
-      this.sweeping ??= this.sweep()
-        .catch((error: unknown) => {
-          this.logger.warn({ err: error }, 'the outbox could not be swept');
-        })
-        .finally(() => {
-          this.sweeping = undefined;
-        });
-    }, this.tuning.sweepEveryMs).unref();
+    this.timer = setInterval(() => void this.sweepNow(), this.tuning.sweepEveryMs).unref();
+  }
+
+  /** Sweeps the table, or joins the sweep in progress. */
+  sweepNow(): Promise<void> {
+    this.sweeping ??= this.sweep()
+      .catch((error: unknown) => {
+        this.logger.warn({ err: error }, 'the outbox could not be swept');
+      })
+      .finally(() => {
+        this.sweeping = undefined;
+      });
+    return this.sweeping;
   }
 
   /** Rows of a transaction that has just committed. With the broker away they simply stay in their table. */

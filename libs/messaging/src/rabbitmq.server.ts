@@ -33,6 +33,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   override readonly transportId = Symbol('safeguard-rabbitmq');
   private readonly connections: readonly BrokerConnection[];
   private readonly subscriptions: readonly Subscription[];
+  private readonly lanes: ReadonlyMap<string, EventLane>;
 
   constructor(
     private readonly messaging: Messaging,
@@ -59,8 +60,9 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
       new EventLane(queue, messaging, settlement, metrics, (type, batch) => this.handleBatch(queue, type, batch));
     const requests = new RequestLane(service, (envelope, question) => this.answer(envelope, question));
     const topology = topologyOf(messaging.tuning, [service]);
+    this.lanes = new Map(lanesOf(service).map((queue) => [queue, events(queue)]));
     this.subscriptions = [
-      ...lanesOf(service).map((queue) => new Subscription(consumes, topology, queue, events(queue))),
+      ...[...this.lanes].map(([queue, lane]) => new Subscription(consumes, topology, queue, lane)),
       new Subscription(answers, topology, requestsQueue(service), requests),
       new Subscription(consumes, topology, deadQueue(service), collector),
     ];
@@ -73,6 +75,11 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   /** Every queue has answered consume-ok. */
   get consuming(): boolean {
     return this.subscriptions.every(({ isOpen }) => isOpen);
+  }
+
+  /** No delivered event is waiting for its handler or being handled. */
+  get idle(): boolean {
+    return [...this.lanes.values()].every((lane) => lane.isIdle());
   }
 
   /** Calls back when every consumer is subscribed. A service whose handlers are not what the contracts say does not start. */

@@ -9,6 +9,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { RabbitMqServer } from '../src/index.js';
+import { OutboxRelay } from '../src/outbox.relay.js';
 import { Publisher } from '../src/publisher.js';
 import { lanesOf } from '../src/topology.js';
 import { Probe } from './harness.js';
@@ -101,12 +102,17 @@ export abstract class ServiceHarness {
 
   /** Nothing waits in the queue, nothing is in hand, everything has left. */
   async settled(): Promise<void> {
-    const hasLeft = () => until(async () => (await this.rows('SELECT FROM outbox')).length === 0, 10_000, 'an empty outbox');
+    const isEmpty = async () => (await this.rows('SELECT FROM outbox')).length === 0;
+    // Sent rows are deleted by the next sweep, which would take up to 400 ms to come.
+    const swept = () => this.app.get(OutboxRelay).sweepNow().then(isEmpty);
+    const hasLeft = () => until(async () => (await isEmpty()) || swept(), undefined, 'an empty outbox');
     await hasLeft(); // first too: a service also hears what it says itself
-    for (const queue of lanesOf(this.service)) await until(async () => (await this.probe.depth(queue)) === 0, 10_000, 'an empty queue');
+    for (const queue of lanesOf(this.service)) await until(async () => (await this.probe.depth(queue)) === 0, undefined, 'an empty queue');
     const busy = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND state <> 'idle' AND pid <> pg_backend_pid()
       AND backend_type = 'client backend'`;
-    for (let quiet = 0; quiet < 4; quiet = (await this.rows(busy)).length > 0 ? 0 : quiet + 1) {
+    // A handler that is still connecting to the database does not show there.
+    const isQuiet = async () => this.app.get(RabbitMqServer).idle && (await this.rows(busy)).length === 0;
+    for (let quiet = 0; quiet < 4; quiet = (await isQuiet()) ? quiet + 1 : 0) {
       await new Promise((resolve) => setTimeout(resolve, 15));
     }
     await hasLeft();
