@@ -104,7 +104,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByLabel('Who says so?').fill('An invented warning for this test');
     await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByText(/^On record. Open returns judged anew: ≤\s[1-9]/).waitFor();
+    await page.getByText(/^Recorded. Open returns to this country: ≤\s[1-9]/).waitFor();
     await page.getByRole('button', { name: 'End it: Albania' }).click();
     await page.getByLabel('Why is it over?').fill('The warning was taken back.');
     await page.getByRole('button', { name: 'End it' }).click();
