@@ -27,7 +27,7 @@ export default tseslint.config(
   {
     files: ['**/*.mjs'],
     extends: [tseslint.configs.recommended],
-    rules: { '@typescript-eslint/no-unused-vars': UNUSED },
+    rules: { '@typescript-eslint/no-unused-vars': UNUSED, 'prefer-const': 'off' },
   },
   {
     files: ['apps/**/*.ts', 'libs/**/*.ts'],

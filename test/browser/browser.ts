@@ -121,14 +121,15 @@ export class ConsoleInBrowser {
   }
 }
 
-/** How often each page was looked at. */
-const looks = new WeakMap<Page, number>();
+/** How many accessibility checks each browser was asked for. */
+const checks = new Map<Browser | null, number>();
 
-/** What axe finds against WCAG 2.2 A and AA in the page as it is now: the first time and every third, with TEST_FULL=1 whenever it is asked. */
+/** What axe finds against WCAG 2.2 A and AA in the page as it is now. `npm test` makes every fourth check, the full run all. */
 export async function barriers(page: Page): Promise<string[]> {
-  const look = looks.get(page) ?? 0;
-  looks.set(page, look + 1);
-  if (!ofThisRun(3)(undefined, look)) return [];
+  const browser = page.context().browser();
+  const check = checks.get(browser) ?? 0;
+  checks.set(browser, check + 1);
+  if (!ofThisRun(4)(undefined, check)) return [];
   if (!(await page.evaluate("'axe' in globalThis"))) await page.evaluate(axe.source);
   const violations = await page.evaluate(async () => {
     const options = {

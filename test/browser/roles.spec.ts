@@ -1,3 +1,4 @@
+import { FULL_RUN } from '@safeguard/testing';
 import { baselineCase, inState, registered } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
 import { letTimePass } from './past.js';
@@ -35,7 +36,9 @@ describe('analysts', () => analystJourneys(scene));
 describe('operators', () => operatorJourneys(scene));
 describe('oversight and data protection', () => oversightJourneys(scene));
 describe('lawyers, guardians, counsellors and identifiers', () => participantJourneys(scene));
-describe('sessions and devices', () => sessionJourneys(scene));
-describe('statistics', () => statisticsJourneys(scene));
+if (FULL_RUN) {
+  describe('sessions and devices', () => sessionJourneys(scene));
+  describe('statistics', () => statisticsJourneys(scene));
+}
 describe('officers', () => officerJourneys(scene));
 describe('accessibility', () => accessibilityChecks(scene));

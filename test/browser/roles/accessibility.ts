@@ -8,9 +8,6 @@ import { dialogs, findsNothing, fitsOnPhone, focusIsSeen, LOOKS, magnify, screen
 import { addressOf, ALIKE, SCREENS } from '../screens.js';
 import type { Scene } from './support.js';
 
-/** `npm test` samples the screens of three roles; the full run checks every screen, theme and state. */
-const isSeen = (screen: number, look: number): boolean => FULL_RUN || screen % 8 === 4 * look;
-
 export function accessibilityChecks(scene: () => Scene): void {
   let consoles: Scene['consoles'];
   let caseRef: string;
@@ -31,10 +28,24 @@ export function accessibilityChecks(scene: () => Scene): void {
     await findsNothing(page, 'nowhere', 'light');
   });
 
+  test('a case shows hostile text as text and fits a phone', async () => {
+    const page = await consoles.at('olga.officer');
+    await answerWith(page, 'hostile');
+    await page.reload();
+    await show(page, `/returns/${caseRef}`);
+    await page
+      .getByText(/<script>alert/)
+      .first()
+      .waitFor({ state: 'attached' });
+    await findsNothing(page, 'case', 'light');
+    await fitsOnPhone(page, 'case');
+    await page.context().close();
+  });
+
   let shown: Promise<Examples> | undefined;
   const makeExamples = async (): Promise<Examples> => ({
     ...(await examples(consoles.mesh, caseRef)),
-    ...(FULL_RUN ? await rarities(consoles.mesh) : {}),
+    ...(await rarities(consoles.mesh)),
   });
 
   inFullRun('groups the alerts of many returns into one', async () => {
@@ -61,35 +72,31 @@ export function accessibilityChecks(scene: () => Scene): void {
       await page.context().close();
     });
 
-  test.each(FULL_RUN ? [...SCREENS, ...ALIKE] : SCREENS.slice(0, 3))(
-    '%s has accessible screens with hostile text, also magnified in dark Arabic',
-    async (user, screens) => {
-      const known = await (shown ??= makeExamples());
-      const page = await consoles.at(user);
-      const addresses = Object.values(screens).map((path) => addressOf(path, known));
-      for (const [turn, look] of (['light', 'magnified'] as const).entries()) {
-        const seen = addresses.filter((_, index) => isSeen(index, turn));
-        if (seen.length === 0) continue;
-        if (look === 'magnified') {
-          await magnify(page);
-          await page.unrouteAll({ behavior: 'ignoreErrors' });
-        } else await answerWith(page, 'hostile');
-        await page.reload();
-        for (const address of seen) {
-          await show(page, address);
-          await findsNothing(page, address, look);
-          await (look === 'light' ? fitsOnPhone : focusIsSeen)(page, address);
+  if (FULL_RUN)
+    test.each([...SCREENS, ...ALIKE])(
+      '%s has accessible screens with hostile text, also magnified in dark Arabic',
+      async (user, screens) => {
+        const known = await (shown ??= makeExamples());
+        const page = await consoles.at(user);
+        const addresses = Object.values(screens).map((path) => addressOf(path, known));
+        for (const look of ['light', 'magnified'] as const) {
+          if (look === 'magnified') {
+            await magnify(page);
+            await page.unrouteAll({ behavior: 'ignoreErrors' });
+          } else await answerWith(page, 'hostile');
+          await page.reload();
+          for (const address of addresses) {
+            await show(page, address);
+            await findsNothing(page, address, look);
+            await (look === 'light' ? fitsOnPhone : focusIsSeen)(page, address);
+          }
+          await dialogs(page, look);
+          for (const state of STATES) await screensIn(page, state, addresses, look);
         }
-        if (!FULL_RUN) continue;
-        await dialogs(page, look);
-        for (const state of STATES) await screensIn(page, state, addresses, look);
-      }
-      const state = FULL_RUN ? undefined : (['error', 'empty'] as const)[SCREENS.findIndex(([each]) => each === user)];
-      if (state !== undefined) await screensIn(page, state, addresses.slice(-1), 'magnified');
-      await page.context().close();
-    },
-    FULL_RUN ? 1_800_000 : undefined,
-  );
+        await page.context().close();
+      },
+      1_800_000,
+    );
 
   inFullRun('every free-text field was shown with hostile text', async () => {
     const page = await consoles.at('ana.analyst', '/events');

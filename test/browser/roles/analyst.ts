@@ -223,7 +223,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByRole('note').getByText('An invented storm').waitFor();
   });
 
-  inFullRun('an analyst previews an import and a rule change', async () => {
+  test('an analyst previews an import and a rule change', async () => {
     const { mesh } = consoles;
     await inState(
       mesh,

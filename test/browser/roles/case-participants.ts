@@ -46,7 +46,7 @@ export function participantJourneys(scene: () => Scene): void {
     expect(await consoles.mesh.mail.textTo('gina@guardians.example')).toContain('/invitation/');
   });
 
-  inFullRun('a lawyer records and withdraws consent, and opens the case', async () => {
+  test('a lawyer records and withdraws consent, and opens the identity', async () => {
     const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
     const page = await consoles.at('rita.representative', `/returns/${caseRef}`);
@@ -70,7 +70,11 @@ export function participantJourneys(scene: () => Scene): void {
     await page.getByText('Name: Invented').waitFor();
     expect(await barriers(page)).toEqual([]);
     expect(await tracesOf(page)).not.toMatch(OF_A_PERSON);
+  });
 
+  inFullRun('a lawyer follows a case until access is revoked', async () => {
+    const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
+    const page = await consoles.at('rita.representative');
     const other = await registered(consoles.mesh, baselineCase(consoles.mesh));
     await inState(consoles.mesh, other, 'awaiting-support');
     await letIn(consoles, other, ['rita.representative', 'representative']);
@@ -109,7 +113,7 @@ export function participantJourneys(scene: () => Scene): void {
     await ended.waitFor({ state: 'detached' });
   });
 
-  inFullRun('an identifier records the decision that unblocks a return', async () => {
+  test('an identifier records the decision that unblocks a return', async () => {
     const { mesh } = consoles;
     const client = await registered(
       mesh,
@@ -131,7 +135,23 @@ export function participantJourneys(scene: () => Scene): void {
     await page.getByText('No: something stands in the way.').waitFor({ state: 'detached' });
   });
 
-  inFullRun('a counsellor records pressure and a guardian objects', async () => {
+  test('a counsellor records counselling and a guardian objects', async () => {
+    const { mesh } = consoles;
+    const client = await registered(mesh, baselineCase(mesh, { without: ['EV-13'] }));
+    await letIn(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    const counsellor = await consoles.at('konrad.counsellor', `/returns/${client}`);
+    await writesDocument(counsellor.getByRole('region', { name: 'What you found' }), 'Independent counselling', dayFrom(mesh, 0));
+    expect((await caseOf(mesh, client)).body.evidence).toContainEqual(expect.objectContaining({ kind: 'EV-13', issuerRole: 'counsellor' }));
+
+    const guardian = await consoles.at('gabor.guardian', `/returns/${client}`);
+    await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
+    await guardian.getByLabel('On what grounds?').fill('Nobody has asked the child where she wants to live.');
+    await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
+    await guardian.getByText('Your objection is on record.').waitFor();
+    expect((await caseOf(mesh, client)).body.reasons).toContain('G-07');
+  });
+
+  inFullRun('a counsellor records pressure and pre-departure answers, and a guardian ends the plan', async () => {
     const { mesh } = consoles;
     const client = await registered(
       mesh,

@@ -11,7 +11,7 @@ export function liaisonJourneys(scene: () => Scene): void {
     ({ consoles } = scene());
   });
 
-  inFullRun('a liaison confirms for a partner without an account', async () => {
+  test('a liaison confirms for a partner without an account', async () => {
     const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
     const other = await registered(consoles.mesh, baselineCase(consoles.mesh, toVillage));
     await inState(consoles.mesh, other, 'awaiting-support');
@@ -22,8 +22,10 @@ export function liaisonJourneys(scene: () => Scene): void {
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Yes, we can do all of this' }).click();
     await page.getByText('This promise counts when a second person has called the partner back.').waitFor();
+  });
 
-    // That the other return was registered is the latest news, and not the gravest.
+  inFullRun('lists alerts by severity, filters them and prints them all', async () => {
+    // The return registered above is the latest alert, but not the most severe.
     const monitor = await consoles.at('mona.monitor', '/alerts');
     await monitor.setViewportSize({ width: 1_200, height: 8_000 }); // however many graver ones earlier tests have left
     await monitor.getByText('Return registered').first().waitFor();

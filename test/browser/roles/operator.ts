@@ -114,7 +114,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await until(async () => (await second.getByLabel('E-mail address for requests').inputValue()) === 'desk@invented.example');
   });
 
-  inFullRun('an operator invites a coordinator and revokes the invitation', async () => {
+  test('an operator invites a coordinator and revokes the invitation', async () => {
     const page = await consoles.at('otto.operator');
     await page.keyboard.press('Control+K');
     await page.getByLabel('Where to?').fill('Peop');

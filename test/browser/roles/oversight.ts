@@ -77,7 +77,7 @@ export function oversightJourneys(scene: () => Scene): void {
     await page.getByText(/^Ended /).waitFor();
   });
 
-  inFullRun('an auditor verifies the audit log and one entry', async () => {
+  test('an auditor verifies the audit log and one entry', async () => {
     const page = await consoles.at('ada.auditor');
     await page.getByRole('button', { name: 'Verify the record' }).click();
     await page.getByText('Nothing was changed').waitFor();
@@ -107,7 +107,7 @@ export function oversightJourneys(scene: () => Scene): void {
     await page.getByText('A signature is not that of the log.').waitFor();
   });
 
-  inFullRun('a data protection officer reviews access, exports and erases a case', async () => {
+  test('a data protection officer reviews access and exports a case', async () => {
     await consoles.mesh.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
     const page = await consoles.at('dina.dpo', '/accesses');
     await page.getByText('Identity read · for support').first().waitFor();
@@ -125,7 +125,10 @@ export function oversightJourneys(scene: () => Scene): void {
     await page.getByText('It is on record.').waitFor();
     expect(page.url()).not.toContain(caseRef);
     expect(await barriers(page)).toEqual([]);
+  });
 
+  inFullRun('a data protection officer matches identities, places a legal hold and erases a case', async () => {
+    const page = await consoles.at('dina.dpo', '/one-person');
     // Of two people with a like name the officer is shown both, and says whether it is one.
     const alike = async (family: string): Promise<string> => {
       const identity = { names: [{ given: 'Maria Elena', family }], birthDate: '1999' };
