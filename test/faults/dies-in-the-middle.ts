@@ -1,12 +1,18 @@
-import { until } from '@safeguard/testing';
+import { FULL_RUN, until } from '@safeguard/testing';
 import { enterCrisis, register, renewals, tally } from './load.js';
 import type { Part, RunningSystem } from './running-system.js';
 
-/** 2,000 registrations as stated, and the death of every part, with TEST_FULL=1; fewer, and those that all others need, otherwise. */
-const IS_FULL = process.env['TEST_FULL'] === '1';
-const COUNT = IS_FULL ? 2_000 : 60;
-const ALWAYS: readonly Part[] = ['intake', 'rabbitmq', 'postgres'];
-const DYING: readonly Part[] = IS_FULL ? ['gateway', 'country-risk', 'reintegration-partner', 'notification', ...ALWAYS] : ALWAYS;
+const COUNT = FULL_RUN ? 2_000 : 24;
+const DYING: readonly Part[] = [
+  'gateway',
+  'issuer',
+  'country-risk',
+  'reintegration-partner',
+  'notification',
+  'intake',
+  'rabbitmq',
+  'postgres',
+];
 const SETTLE_MS = 120_000;
 
 /** The tests of a system whose parts are killed under load; `running` gives one that somebody else started, and removes. */
@@ -53,7 +59,7 @@ export function describeDeaths(running: () => RunningSystem): void {
     );
 
     // Fewer cases are renewed in one or two transactions, which have no middle.
-    if (IS_FULL)
+    if (FULL_RUN)
       test('kill -9 of country-risk, intake and the broker while a crisis renews all their reviews', async () => {
         await register(system, 'crisis', COUNT, () => undefined);
         await until(async () => (await tally(system, 'crisis')).awaitingSupport === COUNT, SETTLE_MS);

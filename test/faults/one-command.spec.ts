@@ -3,7 +3,7 @@ import type { SpawnSyncReturns } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Browser, until } from '@safeguard/testing';
+import { Browser, FULL_RUN, inFullRun, until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { commandLine, ended, isAlive, pause } from '../../deploy/local/runtime/processes.mjs';
 import { createVhost, evaluate, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
@@ -16,10 +16,6 @@ import { stopInTurns } from './stop-in-turns.js';
 const SERVICES: readonly Part[] = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
 const PARTS: readonly Part[] = [...SERVICES, 'postgres', 'rabbitmq'];
 const MEGABYTE = 1024;
-/** A whole system more takes as long as a hundred small tests: `npm run test:full` starts the second one, lets all crash at once, and kills the supervisor. */
-const IS_FULL = process.env['TEST_FULL'] === '1';
-
-const leftOut = (..._: Parameters<typeof test>): void => undefined;
 
 /** Processes that name the folder: database, broker, whatever else would be left of it. */
 function processesOf(folder: string): string[] {
@@ -68,7 +64,7 @@ describe('npm start', () => {
   };
 
   beforeAll(async () => {
-    [system, neighbour] = await Promise.all([RunningSystem.start({ folder }), IS_FULL ? RunningSystem.start() : undefined]);
+    [system, neighbour] = await Promise.all([RunningSystem.start({ folder }), FULL_RUN ? RunningSystem.start() : undefined]);
   }, 420_000);
   afterAll(async () => {
     await neighbour?.remove();
@@ -76,7 +72,7 @@ describe('npm start', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  (IS_FULL ? test : leftOut)('two begun in the same second both run, each with services of its own', async () => {
+  inFullRun('two begun in the same second both run, each with services of its own', async () => {
     const beside = neighbour as RunningSystem;
     await Promise.all([system.ready(), beside.ready()]);
     expect(beside.address).not.toBe(system.address);
@@ -139,9 +135,8 @@ describe('npm start', () => {
     await until(() => SERVICES.every(isShown), 10_000, 'the lines of every service');
   });
 
-  test('each service is content with 150 MB when idle', async () => {
-    // Beside other tests the collector comes by late; npm run test:full holds the stated figure.
-    const limit = IS_FULL ? 150 : 200;
+  inFullRun('each service is content with 150 MB when idle', async () => {
+    const limit = 150;
     const used = (): Record<string, number> =>
       Object.fromEntries(SERVICES.map((part) => [part, Math.round(residentMb(system.pid(part) ?? 0))]));
     const isContent = (): boolean => Object.values(used()).every((megabytes) => megabytes > 0 && megabytes < limit);
@@ -220,7 +215,7 @@ describe('npm start', () => {
     for (const path of [dataFolder(join(early, 'postgres')), early]) rmSync(path, { recursive: true, force: true });
   });
 
-  (IS_FULL ? test : leftOut)('servers of yours are used where it is told of them, none of its own, and --reset clears them', async () => {
+  inFullRun('servers of yours are used where it is told of them, none of its own, and --reset clears them', async () => {
     const yours = mkdtempSync(join(tmpdir(), 'safeguard-yours-'));
     const [database, broker] = await Promise.all([
       startPostgres({ dataDir: join(yours, 'postgres'), password: newPassword() }),
@@ -246,13 +241,18 @@ describe('npm start', () => {
     for (const path of [database.dataDir, yours]) rmSync(path, { recursive: true, force: true });
   });
 
-  (IS_FULL ? test : leftOut)('a crash of all services at once is survived', async () => {
+  inFullRun('a crash of all services at once is survived', async () => {
     // One by one, and of broker and database, under load: dies-in-the-middle.ts.
     await Promise.all(SERVICES.map((part) => system.crash(part)));
     await system.ready();
   });
 
-  test('Ctrl-C stops everything in order and leaves no orphan; --reset asks, and deletes nothing without the word; the second start has the data', async () => {
+  // After the tests that count cases. Alone: npm test -- test/faults -t 'kill -9'
+  describeDeaths(() => system);
+
+  let listedBeforeStop: number;
+  test('Ctrl-C stops everything in order, and --reset deletes nothing without confirmation', async () => {
+    listedBeforeStop = await registered();
     const before = pids();
     expect(await stopInTurns(system, SERVICES)).toEqual({ first: ['gateway'], stillThere: ['rabbitmq', 'postgres'], exitCode: 130 });
     expect(before.filter(isAlive)).toEqual([]);
@@ -262,11 +262,15 @@ describe('npm start', () => {
     const declined = resetAnswered('yes', { SAFEGUARD_DATA: folder });
     expect(declined.stdout).toContain(`Delete everything in ${folder}?`);
     expect([declined.status, declined.stdout]).toEqual([1, expect.stringContaining('Nothing was deleted.')]);
-    system = await RunningSystem.start({ folder });
-    expect(await registered()).toBe(2);
   });
 
-  (IS_FULL ? test : leftOut)('a killed supervisor takes everything with it, and the next start ends what hangs', async () => {
+  inFullRun('the second start has the data', async () => {
+    system = await RunningSystem.start({ folder });
+    expect(listedBeforeStop).toBeGreaterThan(0);
+    expect(await registered()).toBe(listedBeforeStop);
+  });
+
+  inFullRun('a killed supervisor takes everything with it, and the next start ends what hangs', async () => {
     const before = pids();
     const hanging = Number(system.pid('gateway'));
     process.kill(hanging, 'SIGSTOP');
@@ -278,14 +282,11 @@ describe('npm start', () => {
     await system.ready();
   });
 
-  (IS_FULL ? test : leftOut)('npm start -- --reset --yes begins with nothing on record', async () => {
-    expect(await registered()).toBe(2); // those of the demonstration
+  inFullRun('npm start -- --reset --yes begins with nothing on record', async () => {
+    expect(await registered()).toBe(listedBeforeStop);
     await system.stop();
     system = await RunningSystem.start({ folder, args: ['--reset', '--yes'] });
     await system.ready();
     expect(await registered()).toBe(0);
   });
-
-  // Last, as they leave their cases behind. Alone: npm test -- test/faults -t 'kill -9'
-  describeDeaths(() => system);
 });
