@@ -16,14 +16,19 @@ import { brokerPrograms } from './servers/rabbitmq-packages.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
+/** These follow the imports of scripts into `dist/`. */
+const NEED_THE_BUILD = [
+  ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruise.mjs'), ['apps', 'libs', 'test']],
+  ['Dead code', bin('knip/bin/knip.js'), []],
+];
+
 /** Everything that needs no running system, longest first. One checker each: several work out the same types again. */
 const CHECKS = [
   ['Lint', bin('eslint/bin/eslint.js'), ['.', '--max-warnings', '1000', '--quiet']],
   ['Lint with types', bin('oxlint/bin/oxlint'), ['--quiet']],
   ['Types', bin('typescript7/bin/tsc'), ['-p', 'tsconfig.source.json', '--checkers', '1']],
   ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console/tsconfig.source.json', '--checkers', '1']],
-  ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruise.mjs'), ['apps', 'libs', 'test']],
-  ['Dead code', bin('knip/bin/knip.js'), []],
+  ...NEED_THE_BUILD,
   ['Format', bin('oxfmt/bin/oxfmt'), ['--check']],
 ];
 
@@ -53,14 +58,18 @@ async function check([title, program, args]) {
   }
 }
 
-/** Before the tests and not beside them: a system under test uses processor time also while it waits for its turn. */
-async function runChecks() {
+/** Two at a time, the build being one of them. Not beside the tests: a system under test uses processor time even while it waits. */
+async function runChecks(building) {
   const waiting = [...CHECKS];
   let failed = 0;
   const oneAfterAnother = async () => {
-    while (waiting.length > 0 && !stopped) if (!(await check(waiting.shift()))) failed += 1;
+    while (waiting.length > 0 && !stopped) {
+      const next = waiting.shift();
+      if (NEED_THE_BUILD.includes(next)) await building;
+      if (!(await check(next))) failed += 1;
+    }
   };
-  await Promise.all([oneAfterAnother(), oneAfterAnother()]);
+  await Promise.all([building.then(oneAfterAnother), oneAfterAnother()]);
   return failed;
 }
 
@@ -139,8 +148,9 @@ async function main(args) {
   const began = Date.now();
   const fetching = args.length === 0 ? fetchProgramsMeanwhile() : undefined;
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
-  if (!buildIsCurrent()) await step('Building', () => build()); // fault tests kill real processes
-  const failedChecks = args.length === 0 ? await runChecks() : 0;
+  const building = buildIsCurrent() ? Promise.resolve() : step('Building', () => build()); // fault tests kill real processes
+  const failedChecks = args.length === 0 ? await runChecks(building) : 0;
+  await building;
   await step('Fetching database, broker and browser', () => fetching);
   if (stopped) return 130;
   const { passed, failed } = await runTests(args);
@@ -162,5 +172,6 @@ try {
 } catch (error) {
   say(`${paint(31, '✗')} ${error instanceof ProgramFailed || error instanceof InstallRefused ? error.message : error.stack}`);
   process.exitCode = 1;
+  stopped = true;
   abandonPrograms();
 }

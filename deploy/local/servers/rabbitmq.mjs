@@ -44,7 +44,7 @@ const binary = (text) => {
 
 /** The control of the test broker, as the jest set-up left it. */
 export function testControl(env = process.env) {
-  if (!env.TEST_RABBIT_CONTROL) throw new Error('TEST_RABBIT_CONTROL is not set: see docs/operators.md, “Tests with a broker of yours”.');
+  if (!env.TEST_RABBIT_CONTROL) throw new Error('TEST_RABBIT_CONTROL is not set: see docs/development/testing.md, “Your own servers”.');
   return JSON.parse(env.TEST_RABBIT_CONTROL);
 }
 
