@@ -103,6 +103,8 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByLabel('Country').selectOption('AL');
     await page.getByLabel('Who says so?').fill('An invented warning for this test');
     await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
+    await page.getByRole('button', { name: 'Preview impact' }).click();
+    await page.getByText('Approvals that would be suspended').waitFor();
     await page.getByRole('button', { name: 'Enter an event' }).click();
     await page.getByText(/^Recorded. Open returns to this country: ≤\s[1-9]/).waitFor();
     await page.getByRole('button', { name: 'End it: Albania' }).click();
