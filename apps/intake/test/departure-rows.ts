@@ -3,7 +3,7 @@ import type pg from 'pg';
 import { act, dayFromNow } from './case-file.js';
 import type { CaseFile } from './case-file.js';
 
-interface Way {
+export interface Way {
   readonly countries?: readonly string[];
   readonly region?: string;
   readonly lastDay?: string;
