@@ -1,0 +1,62 @@
+import { randomUUID } from 'node:crypto';
+import type pg from 'pg';
+import { ActingIntake } from './acting-intake.js';
+import { addPerson, becomes, OLGA } from './case-file.js';
+import type { CaseFile } from './case-file.js';
+
+export let intake: ActingIntake;
+export let south: pg.Client;
+let tokens = 0;
+
+let born = 1910;
+
+/** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
+export function setUpLinkedCases(): void {
+  beforeAll(async () => {
+    intake = await ActingIntake.start();
+    south = await intake.connectionsOf('authority-south');
+  });
+  afterAll(() => intake.stop());
+  beforeEach(() => becomes(intake.acts, OLGA));
+}
+
+export const REASONS = 'The first refusal was for an illness that has since been treated.';
+export const newToken = (): number => (tokens += 1);
+
+/** What a registration writes about who somebody is. */
+export async function identify(acts: pg.Client, file: CaseFile, token: number): Promise<CaseFile> {
+  await addPerson(acts, file, token);
+  return file;
+}
+export const view = async (file: Pick<CaseFile, 'caseRef'>) => (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
+export type User = Parameters<ActingIntake['post']>[0];
+export const answer = (user: User, file: CaseFile, files: object[]) =>
+  intake.act(user, file, 'earlier-files/review', { files, reasons: REASONS });
+/** Says of other files how they stand, as they are shown now. */
+export async function review(user: User, file: CaseFile, files: readonly { readonly fileRef: string; readonly outcome: string }[]) {
+  const shown = (await view(file)).relatedFiles as readonly { fileRef: string; questions: string }[];
+  const questionsOf = (of: string) => shown.find(({ fileRef }) => fileRef === of)?.questions;
+  return answer(
+    user,
+    file,
+    files.map(({ fileRef, outcome }) => ({ fileRef, outcome, questions: questionsOf(fileRef) })),
+  );
+}
+
+export const partyOf = async (kind: string): Promise<string> => {
+  const partyId = randomUUID();
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`, [
+    partyId,
+    kind,
+  ]);
+  return partyId;
+};
+/** Somebody whom no other test knows, as a request names her. */
+export const somebody = () => ({ names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate: `${String((born += 2))}-03-04` });
+export const register = async (body: object): Promise<CaseFile> => {
+  const { status, body: answer } = await intake.post('olga.officer', '/api/returns', body);
+  expect([status, answer.errors]).toEqual([201, undefined]);
+  const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [answer.caseRef]);
+  return { ...answer, returnId: rows[0].return_id };
+};
+export const GIVEN_UP = { by: 'authority', reasons: 'The plan is given up and made anew.' };
