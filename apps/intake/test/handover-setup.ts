@@ -8,11 +8,12 @@ import { EIGHT } from './standing.js';
 export let intake: ActingIntake;
 
 /** Somebody else each time: the same person twice is halted. */
-export let born = 2003;
+export let born: number;
 
 /** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
 export function setUpHandovers(): void {
   beforeAll(async () => {
+    born = 2003;
     intake = await ActingIntake.start();
   });
   afterAll(() => intake.stop());

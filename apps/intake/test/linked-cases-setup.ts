@@ -8,11 +8,12 @@ export let intake: ActingIntake;
 export let south: pg.Client;
 let tokens = 0;
 
-let born = 1910;
+let born: number;
 
 /** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
 export function setUpLinkedCases(): void {
   beforeAll(async () => {
+    born = 1910;
     intake = await ActingIntake.start();
     south = await intake.connectionsOf('authority-south');
   });
