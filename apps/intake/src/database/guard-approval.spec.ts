@@ -378,7 +378,7 @@ describe('signatures (G-01)', () => {
 
   test('the policy lists exactly the separation-of-duties triggers', async () => {
     const { rows } = await outside.query<{ name: string; apart: boolean }>(
-      `SELECT t.tgname AS name, p.proname IN ('refuse_both_sides', 'refuse_own_side') AS apart
+      `SELECT t.tgname AS name, p.proname IN ('refuse_conflicting_roles', 'refuse_conflicting_access') AS apart
          FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid WHERE NOT t.tgisinternal AND t.tgenabled <> 'D'`,
     );
     const declared = SEPARATIONS.map(({ guard }) => guard);

@@ -242,7 +242,7 @@ test('G-11: a look that failed stands against a signature for exactly as long as
       try {
         for (const { person, outcome, hour } of looks)
           await recheck(file, [kind], { outcome, at: hours(hour), ...(person && { person }) }, outside);
-        const { rows } = await outside.query(`SELECT has_failed_look($1) = (recheck_obstacles($1, $2) <> '{}') AS agree`, [
+        const { rows } = await outside.query(`SELECT has_failed_check($1) = (recheck_obstacles($1, $2) <> '{}') AS agree`, [
           file.returnId,
           BOARDING,
         ]);
@@ -299,7 +299,7 @@ test('G-11: where nobody said who was unfit, each who travels needs a new certif
   await boarding();
   await recheck(file, ['fitness'], { outcome: 'fails', at: hours(-1) });
   const awaiting = async (): Promise<unknown> =>
-    (await outside.query('SELECT cardinality(looks_awaiting_paper($1)) AS n', [file.returnId])).rows[0].n;
+    (await outside.query('SELECT cardinality(failed_checks_awaiting_evidence($1)) AS n', [file.returnId])).rows[0].n;
   await addPaper({ acts, projections, outside }, file, 'EV-17', { persons: [child] });
   expect(await awaiting()).toBe(1);
   await addPaper({ acts, projections, outside }, file, 'EV-17');
@@ -352,7 +352,9 @@ describe('G-12 the objection window (T-08)', () => {
     const holidays = [1, 2, 3, 4, 5, 6, 7].map((day) => hours(-24 * day).slice(0, 10));
     const calendar = { timeZone: 'Europe/Vienna', weekend: [6, 7], holidays };
     const keep = (calendarVersion: number, arranged: object) =>
-      projections.query('SELECT keep_calendars($1)', [JSON.stringify([{ organisation: 'authority-north', calendarVersion, ...arranged }])]);
+      projections.query('SELECT store_calendars($1)', [
+        JSON.stringify([{ organisation: 'authority-north', calendarVersion, ...arranged }]),
+      ]);
     await keep(2, calendar);
     await keep(1, { ...calendar, holidays: [] }); // came later, and is older
     for (const toldAt of [-24 * 8, -24 * 8 + 11, -24 * 9, -24 * 30, -24 * 200].map((ago) => new Date(hours(ago)))) {
@@ -379,7 +381,7 @@ describe('G-12 the objection window (T-08)', () => {
     ['Europe/Nowhere', 'UTC'],
   ])('a time zone that the database may not know, %s, stops nobody', async (timeZone, kept) => {
     const arranged = { organisation: randomUUID(), calendarVersion: 1, timeZone, weekend: [6, 7], holidays: [] };
-    await projections.query('SELECT keep_calendars($1)', [JSON.stringify([arranged])]);
+    await projections.query('SELECT store_calendars($1)', [JSON.stringify([arranged])]);
     const { rows } = await outside.query('SELECT time_zone FROM organisation_calendar WHERE organisation = $1', [arranged.organisation]);
     expect(rows).toEqual([{ time_zone: kept }]);
   });

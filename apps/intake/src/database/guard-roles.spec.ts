@@ -121,7 +121,7 @@ const ATTACKS: readonly [string, (client: pg.Client, file: CaseFile, role: Intak
     (client) =>
       client.query(`CREATE FUNCTION public.guard_now() RETURNS timestamptz LANGUAGE sql AS $$ SELECT '-infinity'::timestamptz $$`),
   ],
-  ['call the settlement directly', (client, file) => client.query('SELECT settle_approvals(ARRAY[$1]::uuid[])', [file.returnId])],
+  ['call the settlement directly', (client, file) => client.query('SELECT reevaluate_approvals(ARRAY[$1]::uuid[])', [file.returnId])],
   [
     'move the support of another case here',
     (client, file) => client.query(`UPDATE support_confirmation SET return_id = $1`, [file.returnId]),
@@ -583,7 +583,7 @@ describe('the guard’s inputs', () => {
   test('only a handover changes the authority', async () => {
     const own = await connections.open('intake_acts', { organisation: 'authority-east' });
     const { returnId } = await givenCase(own, projections, { organisation: 'authority-east' });
-    await expect(own.query('SELECT hand_over_case($1, gen_random_uuid())', [returnId])).rejects.toThrow(/by an act on record/);
+    await expect(own.query('SELECT transfer_case($1, gen_random_uuid())', [returnId])).rejects.toThrow(/by an act on record/);
     await expect(own.query(`UPDATE planned_return SET organisation = 'authority-west'`)).rejects.toThrow(/permission denied/);
   });
 

@@ -634,7 +634,7 @@ test('a refusal survives the person’s erasure from a family case', async () =>
   await erase(family, she);
   expect([await against(own), await against(husband), await agrees(own)]).toEqual([['SG-23'], [], []]);
   // What ties her to her own file is no name.
-  expect((await intake.outside.query('SELECT names_everybody($1) AS named', [family.returnId])).rows).toEqual([{ named: false }]);
+  expect((await intake.outside.query('SELECT are_all_identified($1) AS named', [family.returnId])).rows).toEqual([{ named: false }]);
 });
 
 test('a refusal survives erasure followed by removal and re-entry', async () => {

@@ -294,7 +294,7 @@ test('evaluates each of many linked cases once', async () => {
   await intake.outside.query(`BEGIN; SET LOCAL track_functions = 'pl'`);
   await intake.outside.query('UPDATE planned_return SET guard_version = guard_version + 1 WHERE return_id = ANY ($1)', [files]);
   const judged = await intake.outside.query<{ calls: number }>(
-    `SELECT calls::int FROM pg_stat_xact_user_functions WHERE funcname = 'file_outcome'`,
+    `SELECT calls::int FROM pg_stat_xact_user_functions WHERE funcname = 'linked_case_outcome'`,
   );
   await intake.outside.query('ROLLBACK');
   expect(judged.rows[0]?.calls).toBeLessThanOrEqual(files.length);
@@ -558,7 +558,7 @@ test('keeps an approval whose signatory later ends a stop on the linked case', a
   const confirms = async (user: User) => (await intake.act(user, file, 'reconfirmation', { reasons: REASONS })).body;
   const { rows: signers } = await intake.outside.query('SELECT decided_by FROM decision WHERE return_id = $1', [file.returnId]);
   const sara = signers.map(({ decided_by }) => decided_by as string);
-  const barred = await intake.acts.query(`SELECT barred_from('reconfirmation', $1, $2) AS accounts`, [file.returnId, sara]);
+  const barred = await intake.acts.query(`SELECT accounts_barred_from_step('reconfirmation', $1, $2) AS accounts`, [file.returnId, sara]);
   expect(barred.rows).toEqual([{ accounts: sara }]);
   expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
   expect(await confirms('sonja.senior')).toMatchObject({ state: 'approved' });
@@ -587,13 +587,13 @@ test('reviews many linked cases in rounds and bars each reviewer from approving'
     file.returnId,
     others,
   ]);
-  await intake.outside.query('SELECT hold_linked_files($1)', [[file.returnId]]);
+  await intake.outside.query('SELECT hold_linked_cases($1)', [[file.returnId]]);
   const round = async (user: User) => (await review(user, file, (await view(file)).relatedFiles)).body;
   const first = await round('sonja.senior');
   expect([first, (await view(file)).halts]).toMatchObject([{ furtherFiles: true }, ['same-person']]);
   expect([await round('sara.senior'), (await view(file)).halts]).toMatchObject([{ furtherFiles: false }, []]);
   for await (const { place } of changedRecords(intake.outside)) expect(place).not.toContain(first.actId);
-  const { rows } = await intake.outside.query('SELECT other_sides($1, NULL, NULL, NULL) AS barred', [file.returnId]);
+  const { rows } = await intake.outside.query('SELECT conflicting_accounts($1, NULL, NULL, NULL) AS barred', [file.returnId]);
   expect(rows[0].barred).toContainEqual(expect.stringContaining('sonja.senior'));
   expect((await intake.act('sonja.senior', file, 'decision', APPROVE)).body.type).toBe('/problems/separation-of-duties');
   await intake.act('selim.senior', file, 'retraction', { actId: first.actId, reason: 'wrong-case', explanation: REASONS });

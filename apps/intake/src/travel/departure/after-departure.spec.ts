@@ -324,7 +324,7 @@ describe('a family', () => {
       await intake.clock.advance({ minutes: 1 });
       await divert(file, hour, { happenedAt });
     }
-    const awaited = `SELECT jsonb_path_query_first(to_jsonb(s), '$.**.scheduledArrivalAt') AS at FROM case_standing($1) s`;
+    const awaited = `SELECT jsonb_path_query_first(to_jsonb(s), '$.**.scheduledArrivalAt') AS at FROM case_snapshots($1) s`;
     expect((await intake.outside.query(awaited, [[file.returnId]])).rows).toEqual([{ at: Date.parse(`${travelDay}T19:00:00Z`) }]);
   });
 

@@ -89,7 +89,7 @@ test.each([
   const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
   const { journeyId } = (await prospect()).journeys[0];
   const held = async () => {
-    const { rows } = await intake.outside.query('SELECT hour_obstacles($1, $2) AS open', [file.returnId, journeyId]);
+    const { rows } = await intake.outside.query('SELECT arrival_obstacles($1, $2) AS open', [file.returnId, journeyId]);
     return [codes(await prospect()).includes('met-by-another'), rows[0].open];
   };
   expect(await held()).toEqual([true, ['met-by-another']]);
@@ -151,7 +151,7 @@ describe('a rebooked journey', () => {
   async function heldBy(file: CaseFile, code: string, ofGuard = code): Promise<boolean[]> {
     const told = await prospect(file);
     const { rows } = await intake.outside.query(
-      'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || hour_obstacles($1, $2)) AS held',
+      'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || arrival_obstacles($1, $2)) AS held',
       [file.returnId, told.journeys[0].journeyId, ofGuard],
     );
     return [codes(told).includes(code), rows[0].held];
@@ -579,7 +579,7 @@ describe('departure guards', () => {
     const endsAt = async (hour: string) => {
       const aged = `UPDATE approval SET granted_at = $2::timestamptz - interval '30 days' WHERE return_id = $1`;
       await intake.outside.query(aged, [file.returnId, `${travelDay}T${hour}:00Z`]);
-      const guard = 'SELECT hour_obstacles($1, journey_id) AS open FROM journey_return WHERE return_id = $1';
+      const guard = 'SELECT arrival_obstacles($1, journey_id) AS open FROM journey_return WHERE return_id = $1';
       return [(await intake.outside.query(guard, [file.returnId])).rows[0].open, codes((await depart(file)).body)];
     };
     expect(await endsAt('09:00')).toEqual([['G-13'], ['T-16']]);

@@ -552,7 +552,7 @@ describe('a family', () => {
     expect(adults).toMatchObject([{ caseRef: mother.caseRef, state: 'departed' }]);
     await names(child, mother);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
-    expect((await intake.acts.query('SELECT is_replaced_file($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
+    expect((await intake.acts.query('SELECT is_replaced_case($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
   });
 
   test('only a senior officer sees the adults who can be named as parent', async () => {

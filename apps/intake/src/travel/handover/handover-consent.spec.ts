@@ -29,7 +29,7 @@ test('a removed guardian’s consent opens no handover before departure', async 
   const path = `/api/returns/${file.caseRef}`;
   for (const code of ['CN-02', 'CN-04'])
     await intake.post('olga.officer', `${path}/consents`, { personRef: file.principal, code, given: true, ...SIGNED, whose: 'guardian' });
-  const sql = `SELECT ARRAY[partner_may_know($1, NULL), consent_stands($1, $2, 'CN-04')] AS told`;
+  const sql = `SELECT ARRAY[partner_may_know($1, NULL), is_consent_valid($1, $2, 'CN-04')] AS told`;
   const told = async () => (await intake.outside.query(sql, [file.returnId, file.principal])).rows[0].told;
   expect(await told()).toEqual([true, true]);
   const validFrom = intake.clock.now().toISOString().slice(0, 10);
@@ -62,7 +62,7 @@ test('a child’s own consent opens no handover before departure', async () => {
   expect(await isOpen(abroad)).toEqual([true, true]);
   // Her history waits for a new yes: the guardian was shown that the old one does not count, and had no reason to say no.
   const isHistoryTold = async () =>
-    (await intake.outside.query(`SELECT consent_stands($1, $2, 'CN-04') AS told`, [abroad.returnId, abroad.principal])).rows[0].told;
+    (await intake.outside.query(`SELECT is_consent_valid($1, $2, 'CN-04') AS told`, [abroad.returnId, abroad.principal])).rows[0].told;
   expect(await isHistoryTold()).toBe(false);
   await say(abroad, 'CN-04', true);
   expect(await isHistoryTold()).toBe(true);
@@ -191,7 +191,7 @@ describe('a refusal on a linked case', () => {
     const file = await registered({ [fact]: 'yes' }, [], false);
     await says(file, code, true);
     const other = await inTheSouth({ persons: herAgain(), facts: { [fact]: 'no' } });
-    const standing = 'SELECT FROM person WHERE person_ref = $1 AND consent_stands(return_id, person_ref, $2)';
+    const standing = 'SELECT FROM person WHERE person_ref = $1 AND is_consent_valid(return_id, person_ref, $2)';
     const stands = async ({ principal }: typeof other) => (await intake.outside.query(standing, [principal, code])).rowCount === 1;
     expect([await yesBy('oskar.officer', other, code), await stands(other), await stands(file)]).toEqual([201, true, false]);
     expect([await yesBy('sara.senior', file, code), await stands(file)]).toEqual([201, true]);
@@ -296,7 +296,7 @@ describe('a refusal on a linked case', () => {
     const file = await registered();
     await says(file, code, true);
     const stands = async () =>
-      (await intake.outside.query('SELECT consent_stands($1, $2, $3) AS stands', [file.returnId, file.principal, code])).rows[0].stands;
+      (await intake.outside.query('SELECT is_consent_valid($1, $2, $3) AS stands', [file.returnId, file.principal, code])).rows[0].stands;
     const alias = [{ role: 'principal', identity: { names: [{ full: 'False Alias' }] } }];
     const { caseRef } = (await intake.post('oskar.officer', '/api/returns', { persons: alias, facts: { [fact]: 'no' } })).body;
     expect(await stands()).toBe(true);
@@ -480,7 +480,7 @@ describe.each([
         (await intake.post('olga.officer', `${path}/consents`, { personRef, code, given: true, ...SIGNED, ...when })).status,
       corrected: async () => (personRef = (await revise(file, { role: 'principal', identity: another() })).body.persons[0].personRef),
       stands: async () =>
-        (await intake.outside.query('SELECT WHERE consent_stands($1, $2, $3)', [file.returnId, personRef, code])).rowCount === 1,
+        (await intake.outside.query('SELECT WHERE is_consent_valid($1, $2, $3)', [file.returnId, personRef, code])).rowCount === 1,
     };
   }
 

@@ -495,7 +495,7 @@ describe('database access as a confirming partner', () => {
     return holding;
   };
   const named = async ({ returnId }: CaseFile) =>
-    (await partner.query<{ sealed: Buffer | null }>('SELECT sealed FROM handed_persons($1)', [returnId])).rows.map(
+    (await partner.query<{ sealed: Buffer | null }>('SELECT sealed FROM handover_persons($1)', [returnId])).rows.map(
       ({ sealed }) => sealed !== null,
     );
 
@@ -511,7 +511,7 @@ describe('database access as a confirming partner', () => {
     expect([await found(file), await named(file)]).toEqual([always, []]);
     await intake.act('omar.officer', file, 'decision', APPROVE);
     expect([await found(file), await named(file)]).toEqual([['journey_return', ...always], [true]]);
-    const { rows } = await partner.query('SELECT facts, languages FROM handed_file($1)', [file.returnId]);
+    const { rows } = await partner.query('SELECT facts, languages FROM handover_facts($1)', [file.returnId]);
     expect(rows).toEqual([{ facts: {}, languages: ['fr'] }]);
 
     await say(file, 'CN-02', false);
