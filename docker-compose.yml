@@ -1,6 +1,6 @@
 # The whole mesh on the official images of PostgreSQL and RabbitMQ:
 #   sh deploy/docker/make-env.sh && docker compose up --build --wait
-# Only the gateway and the issuer can be reached from outside, on loopback. docs/operators.md.
+# Only the gateway and the issuer can be reached from outside, on loopback. See docs/operations/docker.md.
 name: return-safeguard
 
 x-logging: &logging

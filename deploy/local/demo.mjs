@@ -95,7 +95,7 @@ async function register(officer, demoCase) {
   const number = fileNumber(demoCase);
   const { items } = await officer.get(`/api/returns?system=demo&number=${encodeURIComponent(number)}`);
   if (items.length > 0) {
-    tell(`It is on record already, as ${items[0].caseRef} (file ${number}): the demonstration goes on from there.`);
+    tell(`Already registered as ${items[0].caseRef} (file ${number}); continuing from there.`);
     return items[0].caseRef;
   }
   const { caseRef, state } = await officer.write(
@@ -111,7 +111,7 @@ async function register(officer, demoCase) {
   );
   tell(`${officer.user} registers the return: ${caseRef}, ${state}.`);
   detail(
-    `${Object.keys(baseline.facts).length} facts, ${evidenceFor(demoCase.withoutEvidence).length} records of evidence, travel ${day(baseline.window.fromDay)} to ${day(baseline.window.toDay)}`,
+    `${Object.keys(baseline.facts).length} facts, ${evidenceFor(demoCase.withoutEvidence).length} evidence records, travel ${day(baseline.window.fromDay)} to ${day(baseline.window.toDay)}`,
   );
   return caseRef;
 }
@@ -167,7 +167,7 @@ async function playApproval(mesh, demoCase) {
   const caseRef = await register(officer, demoCase);
   let view = await reviewed(officer, caseRef);
   if (['awaiting-support', 'blocked'].includes(view.state)) {
-    tell('The registration by itself brought a risk review and a support request:');
+    tell('The registration triggered a risk review and a support request:');
     tellStanding(view);
     await confirmSupport(mesh, caseRef);
     view = await inState(officer, caseRef, ['ready-for-decision', 'approved']);
@@ -176,12 +176,12 @@ async function playApproval(mesh, demoCase) {
     tellStanding(view);
     const decision = { outcome: 'approve', reasons: REASONS };
     await officer.write(`/api/returns/${caseRef}/decision`, decision, `demo-approve-${caseRef}-${view.revision}`, view.revision);
-    tell(`${officer.user} approves revision ${view.revision}; review and support were asked at that moment whether they still stand.`);
+    tell(`${officer.user} approves revision ${view.revision}; the review and the support were checked again at that moment.`);
   }
   view = await inState(officer, caseRef, ['approved', 'suspended', 'departed', 'arrived', 'in-follow-up', 'closed']);
   tellStanding(view);
   const { entries } = await officer.get(`/api/returns/${caseRef}/timeline`);
-  tell('Its record:');
+  tell('Case history:');
   for (const { recordedAt, source, kind, whose } of entries)
     detail(`${recordedAt.slice(0, 19).replace('T', ' ')}  ${source} ${kind} (${whose})`);
 }
@@ -191,7 +191,7 @@ async function playRefusal(mesh, demoCase) {
   const caseRef = await register(officer, demoCase);
   let view = await reviewed(officer, caseRef);
   if (view.state !== 'refused') {
-    tell('The review finds what stands in the way:');
+    tell('The review finds these open safeguards:');
     tellStanding(view);
     await tryToApprove(officer, caseRef, view.revision);
     const decision = { outcome: 'refuse', reasons: REFUSAL };
@@ -218,7 +218,7 @@ async function tryToApprove(officer, caseRef, revision) {
       if (!(error instanceof Refused)) throw error;
       const { type, detail: why, obstacles = [] } = error.problem;
       tell(`${person.user} tries to approve it: ${paint(31, `${error.status} ${type}`)}. ${why ?? ''}`);
-      if (obstacles.length > 0) detail(`in the way: ${obstacles.map((each) => each.code ?? each).join(', ')}`);
+      if (obstacles.length > 0) detail(`blocked by: ${obstacles.map((each) => each.code ?? each).join(', ')}`);
     }
   }
 }
@@ -228,7 +228,7 @@ async function tellAlerts(mesh) {
   const { items } = await monitor.get('/api/alerts?limit=10');
   tell(`${monitor.user}, at the monitoring body, sees ${items.length === 10 ? 'at least 10' : items.length} alerts:`);
   // Not from the build: beside Docker Compose the clone has none.
-  const catalogue = readFileSync(new URL('../../docs/alerts.md', import.meta.url), 'utf8');
+  const catalogue = readFileSync(new URL('../../docs/reference/generated/alerts.md', import.meta.url), 'utf8');
   const triggers = new Map([...catalogue.matchAll(/^\| (AL-\d+) \| (.*?) +\|/gm)].map(([, code, trigger]) => [code, trigger]));
   for (const { code, severity, caseRef, state } of items.slice(0, 6))
     detail(`${code} ${triggers.get(code)} – ${severity}, ${state}${caseRef ? `: ${caseRef}` : ''}`);
@@ -236,8 +236,8 @@ async function tellAlerts(mesh) {
 
 async function main() {
   const mesh = runningMesh();
-  title('Return Safeguard: the main job, on invented cases');
-  tell(`at ${mesh.address}; every call below goes through the public door with a token of a demo user`);
+  title('Return Safeguard: from registration to decision, with invented cases');
+  tell(`at ${mesh.address}; every call below uses the public API with a demo user's token`);
   for (const [index, demoCase] of cases.entries()) {
     title(`${index + 1}. ${demoCase.title}`);
     tell(demoCase.story);

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
 const TOLD_IN = [
   'README.md',
-  'docs/operators.md',
-  'docs/upgrades.md',
-  'docs/limits.md',
+  ...readdirSync('docs', { recursive: true, encoding: 'utf8' })
+    .map((name) => `docs/${name}`)
+    .filter((file) => file.endsWith('.md') && /npm (run|start|test)\b/.test(readFileSync(file, 'utf8'))),
   'deploy/local/runtime/summary.mjs',
   'deploy/local/start.mjs',
   'deploy/local/runtime/running-system.mjs',
@@ -15,7 +15,7 @@ const TOLD_IN = [
 describe('commands people are told to type', () => {
   test.each(TOLD_IN)('in %s exist', (file) => {
     const text = readFileSync(file, 'utf8');
-    const run = [...text.matchAll(/npm run (?:-s )?([a-z][a-z:-]*)/g)].map((match) => match[1] ?? '');
+    const run = [...text.matchAll(/npm run (?:-s )?([a-z](?:[a-z:-]*[a-z])?)/g)].map((match) => match[1] ?? '');
     const short = [...text.matchAll(/npm (start|test)\b/g)].map((match) => match[1] ?? '');
     for (const name of [...run, ...short]) expect({ name, known: name in scripts }).toEqual({ name, known: true });
     expect(run.length + short.length).toBeGreaterThan(0);

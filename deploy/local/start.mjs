@@ -33,7 +33,7 @@ import { Undo } from './runtime/shutdown.mjs';
 
 const HELP = `npm start [-- options]
   --reset   delete all data first (asks)      --yes  do not ask      --help  this text
-Environment: SAFEGUARD_DATA, DATABASE_URL, AMQP_URL, OIDC_ISSUERS, LOG_LEVEL; docs/operators.md explains them.`;
+Environment: SAFEGUARD_DATA, DATABASE_URL, AMQP_URL, OIDC_ISSUERS, LOG_LEVEL; docs/operations/install.md explains them.`;
 
 const FLAGS = ['--reset', '--yes', '--help'];
 

@@ -68,7 +68,9 @@ const BETWEEN_PROGRAMS = [
 ];
 
 test('every refusal that somebody can meet in the console is said in plain words', () => {
-  const refusals = [...readFileSync('docs/problems.md', 'utf8').matchAll(/^\| *`([a-z0-9-]+)` *\| *\d{3}/gm)].map(([, slug]) => slug ?? '');
+  const refusals = [...readFileSync('docs/reference/problems.md', 'utf8').matchAll(/^\| *`([a-z0-9-]+)` *\| *\d{3}/gm)].map(
+    ([, slug]) => slug ?? '',
+  );
   const english = catalogue('refusals', 'en');
   expect(refusals.length).toBeGreaterThan(100);
   expect(refusals.filter((slug) => english[slug] === undefined && !BETWEEN_PROGRAMS.includes(slug))).toEqual([]);

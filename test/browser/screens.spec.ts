@@ -32,7 +32,7 @@ test('every screen of the console is looked at, as somebody who sees it: add a n
 });
 
 test('the manual shows a picture of every screen: npm run screenshots takes them', () => {
-  const manual = readFileSync('docs/console.md', 'utf8');
+  const manual = readFileSync('docs/reference/screens.md', 'utf8');
   const pictures = ALL.flatMap(([, screens]) => Object.keys(screens).map((name) => `screens/${name}.webp`));
-  expect(pictures.filter((picture) => !manual.includes(`(${picture})`) || !existsSync(`docs/${picture}`))).toEqual([]);
+  expect(pictures.filter((picture) => !manual.includes(`(../${picture})`) || !existsSync(`docs/${picture}`))).toEqual([]);
 });

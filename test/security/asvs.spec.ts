@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { GatewayConfig } from '../../apps/gateway/src/gateway.config.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const document = readFileSync(`${ROOT}docs/security.md`, 'utf8');
+const document = readFileSync(`${ROOT}docs/reference/asvs.md`, 'utf8');
 
 /** OWASP ASVS 5.0.0: how many requirements of levels 1 and 2 each section has. They are the first of their section. */
 const SECTIONS: Readonly<Record<string, readonly number[]>> = {
@@ -63,7 +63,7 @@ test('every test that the document names by its words is there', () => {
 });
 
 test('7.1.1: sessions end when the operators are told that they do', () => {
-  const operators = readFileSync(`${ROOT}docs/operators.md`, 'utf8');
+  const operators = readFileSync(`${ROOT}docs/operations/sign-in.md`, 'utf8');
   const { GATEWAY_SESSION_IDLE_SECONDS: idle, GATEWAY_SESSION_ABSOLUTE_SECONDS: absolute } = new GatewayConfig();
   expect(operators).toContain(`\`GATEWAY_SESSION_IDLE_SECONDS\` (${String(idle)})`);
   expect(operators).toContain(`\`GATEWAY_SESSION_ABSOLUTE_SECONDS\` (${String(absolute)})`);

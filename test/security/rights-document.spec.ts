@@ -5,9 +5,9 @@ import { format } from 'oxfmt';
 import { OPERATIONS } from './operations.js';
 import { rightsDocument } from './rights-document.js';
 
-const FILE = fileURLToPath(new URL('../../docs/rights.md', import.meta.url));
+const FILE = fileURLToPath(new URL('../../docs/reference/generated/permissions.md', import.meta.url));
 
-test('docs/rights.md is what the policy says (UPDATE_DOCS=1 writes it)', async () => {
+test('docs/reference/generated/permissions.md is what the policy says (UPDATE_DOCS=1 writes it)', async () => {
   const { code: text } = await format(FILE, rightsDocument(), { printWidth: 140 });
   if (process.env['UPDATE_DOCS'] === '1') writeFileSync(FILE, text);
   expect(readFileSync(FILE, 'utf8') === text ? 'up to date' : 'out of date: npm run rights').toBe('up to date');
@@ -22,7 +22,7 @@ test('whoever has to be somebody else is refused by a database guard, with an an
   const sql = readdirSync('apps', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.includes('/src/database/') && file.endsWith('.sql'))
     .map((file) => readFileSync(`apps/${file}`, 'utf8'));
-  const problems = readFileSync('docs/problems.md', 'utf8');
+  const problems = readFileSync('docs/reference/problems.md', 'utf8');
   for (const { guard, problem } of SEPARATIONS) {
     const isMade = sql.some((text) => text.includes(`CREATE TRIGGER ${guard} `) || text.includes(`CONSTRAINT ${guard} CHECK`));
     expect({ guard, isMade, problem, isDescribed: problems.includes(`\`${problem}\``) }).toEqual({

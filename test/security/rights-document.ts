@@ -65,13 +65,13 @@ const callsOf = (act: Act): string =>
     .map((name) => `\`${name}\``)
     .join('<br>');
 
-/** docs/rights.md: the policy as people read it. */
+/** docs/reference/generated/permissions.md: the policy as people read it. */
 export function rightsDocument(): string {
-  return `# Rights
+  return `# Permissions
 
-Written by \`npm run rights\` from the table that every service asks (\`libs/identity/src/policy.ts\`); a test holds it current. What is not here, nobody may. How many signatures a case takes, and its safeguards, are judged besides, in the use cases and in the database.
+\`npm run rights\` generates this page from \`libs/identity/src/policy.ts\`. Anything not listed is denied. Signatures and safeguards are [checked separately](../../concepts/decisions.md).
 
-In brackets, how one must stand to what one asks for:
+Brackets give the relationship that the user must have to the case:
 
 ${Object.entries(RELATIONS)
   .filter(([relation]) => relation !== 'any')
@@ -79,33 +79,33 @@ ${Object.entries(RELATIONS)
   .join('\n')}
 
 ${table(
-  ['act', 'who', 'in which state of the case', 'asks for', 'calls'],
+  ['action', 'roles', 'case states', 'requires', 'calls'],
   ACTS.map((act) => [`\`${act}\``, whoMay(act), when(act), asked(act), callsOf(act)]),
 )}
 
-## What of an act takes more
+## Parts of actions with further restrictions
 
 ${table(
   ['of', 'to', 'who'],
   Object.values(PARTS).map(({ of, what, who }) => [`\`${of}\``, what, who.join(', ')]),
 )}
 
-With \`duty.name\` one names who is called for the own role, and besides:
+With \`duty.name\`, users name the duty contacts for their own role, and also for these:
 
 ${Object.entries(NAMED_BY)
   .map(([role, duties]) => `- ${role}: ${duties.join(', ')}`)
   .join('\n')}
 
-## One account, one side
+## Conflicting roles
 
-A token that names roles of two of these sides is refused (\`incompatible-roles\`).
+A token with roles from two of these groups is refused (\`incompatible-roles\`).
 
 ${table(
-  ['side', 'roles'],
+  ['group', 'roles'],
   Object.entries(SIDES).map(([side, roles]) => [side, roles.join(', ')]),
 )}
 
-On a case, a role counts for nothing to somebody who stands to it like this:
+A role does not apply on a case to which the user has one of these relationships:
 
 ${Object.entries(INDEPENDENT_OF)
   .map(([role, relations]) => `- ${role}: ${relations.join(', ')}`)
@@ -113,10 +113,10 @@ ${Object.entries(INDEPENDENT_OF)
 
 ## Two people
 
-Some acts take somebody else than those who took part before: another person, not another account of theirs, and on a case not their deputy or whom they stand in for. The use case refuses it, and so does the database.
+Some actions need a person who did not take part earlier. Linked accounts and deputies count as the same person. Both the service and the database enforce this.
 
 ${table(
-  ['act', 'who it must not be', 'answer', 'guard in the database'],
+  ['action', 'excluded users', 'error', 'database guard'],
   SEPARATIONS.map(({ acts, than, problem, guard }) => [
     acts.map((act) => `\`${act}\``).join('<br>'),
     than.join('<br>'),
@@ -127,7 +127,7 @@ ${table(
 
 ## What is shown of a case
 
-All else of a case is shown to whoever may read it. Identity is no part of it: \`return.read-identity\`, \`return.read-file\`, \`handover.read\` and a search by name are asked for a purpose, which is recorded. What is shown here is codes, dates and what people wrote in their acts, to those whom their part in the case gives the right to it. They are not asked what for: that follows from how they stand to the case, and is recorded with the look.
+Anybody who may read a case sees all parts not listed below. Identity is separate: \`return.read-identity\`, \`return.read-file\`, \`handover.read\` and name searches need a purpose, which is logged. Reading codes, dates and written reasons needs no stated purpose, but is logged too.
 
 ${table(
   ['part', 'shown to'],

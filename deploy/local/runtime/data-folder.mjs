@@ -165,6 +165,6 @@ export function refuseMovedFolder(layout, env) {
   if (!madeIn || (existsSync(madeIn) && realpathSync(madeIn) === realpathSync(layout.root))) return;
   throw new MovedFolder(
     `The data folder was made at ${madeIn}, and the queues of its broker work only there. Move it back, or, if no message waited ` +
-      `when it last ran, delete ${layout.rabbitmq} ("After losing the broker" in docs/operators.md).`,
+      `when it last ran, delete ${layout.rabbitmq} ("After losing the broker" in docs/operations/incidents.md).`,
   );
 }

@@ -64,7 +64,8 @@ export function mergeDocuments(parts: readonly Part[]): ApiDocument {
     info: {
       title: 'Return safeguard',
       version: '1',
-      description: 'Planned returns, their review, support, decisions, alerts. Problems are RFC 9457 and explained in docs/problems.md.',
+      description:
+        'Planned returns, their review, support, decisions, alerts. Problems are RFC 9457 and explained in docs/reference/problems.md.',
     },
     tags: parts.map(({ service }) => ({ name: service })),
     paths: sorted(paths),

@@ -658,7 +658,7 @@ describe('the guard’s inputs', () => {
 });
 
 /**
- * The guard judges what is on record, not whether it is true: that takes the password of a role of the service (docs/security.md).
+ * The guard judges what is on record, not whether it is true: that takes the password of a role of the service (docs/reference/asvs.md).
  * These tests say how far it reaches.
  */
 describe('limits of the guard with a service’s password', () => {

@@ -448,7 +448,7 @@ describe('an invitation', () => {
   });
 
   async function followManual(heading: string): Promise<void> {
-    const [, section = ''] = (await readFile('docs/operators.md', 'utf8')).split(heading);
+    const [, section = ''] = (await readFile('docs/operations/keys.md', 'utf8')).split(heading);
     await world.rows(/TRUNCATE[^`]+/.exec(section)?.[0] ?? '');
   }
 
@@ -457,7 +457,7 @@ describe('an invitation', () => {
     const [unused, file] = [await world.link(), join(world.issuer.folder, 'issuer.key')];
     const [leaked] = await world.rows('SELECT key_id FROM signing_key');
     await writeFile(file, `${randomBytes(32).toString('base64')}\n${await readFile(file, 'utf8')}`);
-    await followManual('**A signing key may have leaked.**');
+    await followManual("## The issuer's signing key has leaked");
     await world.issuer.restart(world.settings);
     expect([(await world.signInWith(device)).status, (await world.open(unused)).status]).toEqual([200, 200]);
     expect(await world.rows('SELECT key_id FROM signing_key')).not.toContainEqual(leaked);
@@ -468,7 +468,7 @@ describe('an invitation', () => {
     const old = subOf(((await world.signInWith(device)) as Tokens).access_token);
     const unused = await world.link();
     await writeFile(join(world.issuer.folder, 'issuer.key'), randomBytes(32).toString('base64'));
-    await followManual("**The issuer's key is lost.**");
+    await followManual("## The issuer's key is lost");
     await world.issuer.restart(world.settings);
     expect([(await world.signInWith(device)).status, (await world.open(unused)).status]).toEqual([403, 410]);
     expect((await world.signInWith((await world.accept(await world.link())).device)).status).toBe(200);

@@ -88,12 +88,14 @@ function rowOf(code: AlertCode): string {
   return `| ${[code, trigger, severity, audience.join(', '), within.join('; '), escalatesTo ?? ''].join(' | ')} |`;
 }
 
-test('docs/alerts.md lists every alert (UPDATE_DOCS=1 writes it)', async () => {
-  const file = 'docs/alerts.md';
-  const head = ['code', 'raised when', 'severity', 'told', 'taken on within', 'else goes up to'];
+test('docs/reference/generated/alerts.md lists every alert (UPDATE_DOCS=1 writes it)', async () => {
+  const file = 'docs/reference/generated/alerts.md';
+  const head = ['code', 'raised when', 'severity', 'recipients', 'acknowledge within', 'escalates to'];
   const text = `# Alerts
 
-Every kind of alert, as \`libs/contracts\` declares it; \`npm run alerts\` writes this page. An alert says its code, the case by reference, country and time, and nothing about the person. Representatives, guardians and counsellors are told of cases that they were let into; identifiers of those, and of their own authority’s. Where AL-16 is a removal, her representative and guardian are told too.
+\`npm run alerts\` generates this page from \`libs/contracts\`. An alert holds its code, case reference, country and time, and nothing about the person.
+
+Representatives, guardians, counsellors and identifiers receive alerts for cases they were invited to. Identifiers also receive those of their own authority. If AL-16 reports a removal, the representative and guardian are notified too.
 
 | ${head.join(' | ')} |
 | ${head.map(() => '---').join(' | ')} |

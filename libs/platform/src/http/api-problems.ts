@@ -4,7 +4,7 @@ import { ApiDefaultResponse, ApiExtension } from '@nestjs/swagger';
 /** Every refusal has this form. */
 export const PROBLEM_RESPONSE = { content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } } };
 
-/** Documents which problems (docs/problems.md) a handler answers with, besides those every handler has. */
+/** Documents which problems (docs/reference/problems.md) a handler answers with, besides those every handler has. */
 export function ApiProblems(...slugs: readonly string[]): MethodDecorator & ClassDecorator {
   return applyDecorators(
     ApiDefaultResponse({

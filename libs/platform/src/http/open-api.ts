@@ -5,7 +5,7 @@ import { PROBLEM_RESPONSE } from './api-problems.js';
 
 const PROBLEM = {
   type: 'object',
-  description: 'RFC 9457. `type` is explained in docs/problems.md; further members depend on it.',
+  description: 'RFC 9457. `type` is explained in docs/reference/problems.md; further members depend on it.',
   required: ['type', 'title', 'status', 'detail'],
   properties: {
     type: { type: 'string', example: '/problems/invalid-fields' },

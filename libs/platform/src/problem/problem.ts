@@ -5,7 +5,7 @@ export interface FieldError {
   readonly detail: string;
 }
 
-/** An answer of RFC 9457 with type `/problems/<slug>`; docs/problems.md explains every slug. */
+/** An answer of RFC 9457 with type `/problems/<slug>`; docs/reference/problems.md explains every slug. */
 export class Problem extends Error {
   override readonly name: string = 'Problem';
   /** Response headers that belong to the answer, as `WWW-Authenticate` to a 401. */

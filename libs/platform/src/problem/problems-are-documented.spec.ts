@@ -39,13 +39,13 @@ function used(): Map<string, Set<string>> {
 
 /** Rows `| slug | statuses | when | what to do |`, padded or not. */
 function documented(): Map<string, Set<string>> {
-  const rows = readFileSync(join(REPOSITORY, 'docs/problems.md'), 'utf8').matchAll(
+  const rows = readFileSync(join(REPOSITORY, 'docs/reference/problems.md'), 'utf8').matchAll(
     /^\| *`([a-z0-9-]+)` *\| *([\d, ]+?) *\| *\S.*\| *\S.*\|$/gm,
   );
   return new Map([...rows].map((row) => [row[1] ?? '', new Set((row[2] ?? '').split(',').map((status) => status.trim()))]));
 }
 
-test('every problem that the code answers with is explained in docs/problems.md, with its statuses', () => {
+test('every problem that the code answers with is explained in docs/reference/problems.md, with its statuses', () => {
   const known = documented();
   const missing = [...used()].flatMap(([slug, statuses]) =>
     [...statuses].filter((status) => !known.get(slug)?.has(status)).map((status) => `${slug} (${status})`),
@@ -53,7 +53,7 @@ test('every problem that the code answers with is explained in docs/problems.md,
   expect(missing).toEqual([]);
 });
 
-test('docs/problems.md explains nothing that does not exist', () => {
+test('docs/reference/problems.md explains nothing that does not exist', () => {
   const exists = used();
   expect([...documented().keys()].filter((slug) => !exists.has(slug))).toEqual([]);
 });

@@ -17383,7 +17383,7 @@ export interface components {
             arrivesAt: string;
             returns?: string[];
         };
-        /** @description RFC 9457. `type` is explained in docs/problems.md; further members depend on it. */
+        /** @description RFC 9457. `type` is explained in docs/reference/problems.md; further members depend on it. */
         Problem: {
             /** @example /problems/invalid-fields */
             type: string;

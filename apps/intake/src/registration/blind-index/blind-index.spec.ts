@@ -39,7 +39,9 @@ const found = async (q: string): Promise<string[]> => {
 
 test('from a dump made as the manual says no birth date, number or name is guessed, even with the secret of the index', async () => {
   await register({ ...named('Guessed', '1991-02-03'), documents: [{ kind: 'passport', number: 'XQ77123' }] });
-  const without = [...readFileSync('docs/operators.md', 'utf8').matchAll(/--exclude-table-data=(\w+)/g)].map(([, table = '']) => table);
+  const without = [...readFileSync('docs/operations/backup-restore.md', 'utf8').matchAll(/--exclude-table-data=(\w+)/g)].map(
+    ([, table = '']) => table,
+  );
   const guesses = ['1991-02-03', 'XQ77123', 'Olena Guessed'].map((guess) => intake.app.get(IdentityVault).queryTokens(guess));
   const hits = (dump: string): boolean[] => guesses.map((each) => each.some((token) => dump.includes(String(token))));
   expect(hits(await dumpOf(intake.database.superUrl))).toEqual([true, true, true]);

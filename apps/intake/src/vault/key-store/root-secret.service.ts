@@ -9,7 +9,7 @@ import type { KnownKeyStore } from './root-secret.queries.js';
 
 const NOT_OURS =
   'The key store is empty, or not that of this database: nobody would be known from an earlier file. ' +
-  'Restore it, or correct INTAKE_KEYS_DATABASE_URL. If no backup has it, see "The key store is lost" in docs/operators.md.';
+  'Restore it, or correct INTAKE_KEYS_DATABASE_URL. If no backup has it, see "The key store is lost" in docs/operations/keys.md.';
 
 /** The secret that keys the blind index. With another one, refusals, stops and bars would not follow a person to her next file. */
 @Injectable()
