@@ -7,6 +7,7 @@ import { Browser, FULL_RUN, inFullRun, until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { commandLine, ended, isAlive, pause } from '../../deploy/local/runtime/processes.mjs';
 import { createVhost, evaluate, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
+import { shellBlocksOf } from '../docs/markdown.js';
 import { describeDeaths } from './dies-in-the-middle.js';
 import { listenersOf } from './listeners.js';
 import { RunningSystem } from './running-system.js';
@@ -16,6 +17,8 @@ import { stopInTurns } from './stop-in-turns.js';
 const SERVICES: readonly Part[] = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
 const PARTS: readonly Part[] = [...SERVICES, 'postgres', 'rabbitmq'];
 const MEGABYTE = 1024;
+/** A bare machine lacks both tools; there only the full run demands them. */
+const withCurlAndJq = spawnSync('sh', ['-c', 'command -v curl && command -v jq']).status === 0 ? test : inFullRun;
 
 /** Processes that name the folder: database, broker, whatever else would be left of it. */
 function processesOf(folder: string): string[] {
@@ -180,6 +183,17 @@ describe('npm start', () => {
     const file = await until(() => kept().find((name) => /^To: .*village/m.test(readFileSync(`${name}.eml`, 'utf8'))));
     expect(file).toContain(join(folder, 'mail'));
     expect(readFileSync(`${file}.html`, 'utf8')).toContain(`href="${system.address}/`);
+  });
+
+  withCurlAndJq('the commands of the integration quickstart register, review and revise a return', () => {
+    const script = shellBlocksOf(readFileSync('docs/integration/quickstart.md', 'utf8')).join('\n');
+    const { status, stdout, stderr } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script], {
+      env: { ...process.env, NODE_OPTIONS: '', SAFEGUARD_DATA: folder, SAFEGUARD_URL: system.address },
+      encoding: 'utf8',
+      timeout: 120_000,
+    });
+    expect([status, status === 0 ? '' : stdout + stderr]).toEqual([0, '']);
+    expect(stdout).toMatch(/"state": "blocked"[^]*"code": "SG-\d\d"[^]*"revision": 2[^]*"guard": "G-\d\d"/);
   });
 
   test('--reset deletes on the word; where no broker can be had it names both ways out and leaves nothing running', () => {

@@ -6,7 +6,7 @@ export class CountryRiskConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
   @IsUrl({ protocols: ['amqp', 'amqps'], require_tld: false }) readonly AMQP_URL!: string;
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** Pause between two looks for reviews that are no longer current, in milliseconds. */
+  /** Interval between checks for outdated reviews. */
   @Type(() => Number) @IsInt() @Min(10) @Max(600_000) readonly COUNTRY_RISK_SWEEP_MS: number = 1_000;
   /** JSON object of authorities and the States (ISO 3166-1) they belong to: what a State adds to the core applies to their returns. */
   @IsJSON() readonly COUNTRY_RISK_AUTHORITY_STATES: string = '{}';

@@ -6,42 +6,49 @@ const HTTP = { protocols: ['http', 'https'], require_tld: false };
 const AMQP = { protocols: ['amqp', 'amqps'], require_tld: false };
 
 export class GatewayConfig extends AuditLogConfig {
+  /** Internal address of intake. */
   @IsUrl(HTTP) readonly INTAKE_URL!: string;
+  /** Internal address of country-risk. */
   @IsUrl(HTTP) readonly COUNTRY_RISK_URL!: string;
+  /** Internal address of reintegration-partner. */
   @IsUrl(HTTP) readonly REINTEGRATION_PARTNER_URL!: string;
+  /** Internal address of notification. */
   @IsUrl(HTTP) readonly NOTIFICATION_URL!: string;
-  /** The issuer for people without a directory, as the gateway reaches it; absent = there is none. */
+  /** Internal address of the bundled issuer. Without it, there are no invited accounts. */
   @IsOptional() @IsUrl(HTTP) readonly ISSUER_API_URL?: string;
   @IsUrl(AMQP) readonly AMQP_URL!: string;
   @IsString() readonly OIDC_ISSUERS!: string;
   /** The gateway's own database: sessions of browsers, and the record of who signed in. */
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
-  /** File of base64 lines of 32 random bytes: the first seals sessions, the others still open what they sealed. */
+  /** File of base64 keys of 32 random bytes, one per line. The first encrypts sessions; all decrypt. */
   @IsString() @Length(1, 1_024) readonly GATEWAY_SESSION_KEY_FILE!: string;
-  /** Where browsers reach the gateway; what they say they come from is compared with it, and issuers send people back there. */
+  /** The exact address that browsers use. Writes from other origins are refused. */
   @IsUrl({ ...HTTP, require_protocol: true }) readonly GATEWAY_PUBLIC_URL!: string;
-  /** What letters and pages call organisations, by their ids: a JSON object. One that is not in it is called by its id. */
+  /** JSON object of display names by organisation id, for letters and pages. */
   @IsOptional() @IsString() @Length(2, 100_000) readonly GATEWAY_ORGANISATION_NAMES?: string;
-  /** A session ends when nobody did anything for so long, and in any case after the second. */
+  /** A session ends after this long without activity. */
   @Type(() => Number) @IsInt() @Min(120) @Max(86_400) readonly GATEWAY_SESSION_IDLE_SECONDS: number = 1_800;
+  /** Maximum length of a session. */
   @Type(() => Number) @IsInt() @Min(120) @Max(604_800) readonly GATEWAY_SESSION_ABSOLUTE_SECONDS: number = 36_000;
-  /** Requests of one person a minute. */
+  /** Request limit per person. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_RATE_PER_MINUTE: number = 6_000;
-  /** Requests of one machine account a minute: case systems hand over whole registers. */
+  /** Request limit per machine account, high enough for whole registers. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_MACHINE_RATE_PER_MINUTE: number = 600_000;
-  /** Requests of one address a minute to what is open to everybody. */
+  /** Request limit per address on routes that need no sign-in. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_OPEN_RATE_PER_MINUTE: number = 600;
-  /** Refused tokens of one address a minute, after which its bad ones get 429 and its cookies are looked up in turn. */
+  /** Invalid tokens per address. Beyond it, they get 429 and cookies are checked one at a time. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_REFUSALS_PER_MINUTE: number = 300;
-  /** How long a service may think before it begins to answer. */
+  /** How long the gateway waits for a service to start responding. */
   @Type(() => Number) @IsInt() @Min(1) @Max(600) readonly GATEWAY_UPSTREAM_TIMEOUT_SECONDS: number = 30;
-  /** Connections to each service that one organisation may have at once; strangers share as many. */
+  /** Concurrent connections per organisation and service. Anonymous callers share the same number. */
   @Type(() => Number) @IsInt() @Min(1) @Max(1_000) readonly GATEWAY_UPSTREAM_CONNECTIONS: number = 64;
-  /** Live streams at once, of everybody and of one caller. */
+  /** Concurrent live streams per replica. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_STREAMS: number = 2_000;
+  /** Concurrent live streams per caller. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_STREAMS_PER_CALLER: number = 10;
+  /** Interval between heartbeats on a live stream. */
   @Type(() => Number) @IsInt() @Min(1) @Max(300) readonly GATEWAY_HEARTBEAT_SECONDS: number = 20;
-  /** Addresses or networks of reverse proxies whose X-Forwarded-For is believed, separated by commas. */
+  /** Addresses or networks of proxies whose X-Forwarded-For is trusted, separated by commas. */
   @IsOptional() @IsString() @Matches(/^[0-9a-fA-F.:/]+(,[0-9a-fA-F.:/]+)*$/) readonly GATEWAY_TRUSTED_PROXIES?: string;
 
   /** Scheme, host and port of GATEWAY_PUBLIC_URL, as browsers write an origin. */

@@ -6,21 +6,22 @@ const POSTGRES = { protocols: ['postgres', 'postgresql'], require_tld: false };
 export class IntakeConfig extends EvidenceFileConfig {
   /** Role `intake_acts`: answers requests, records acts, writes no projections (design 10, ruling 18). */
   @IsUrl(POSTGRES) readonly DATABASE_URL!: string;
-  /** Role `intake_projections`: the consumers; records no acts. */
+  /** Connection as `intake_projections`, the role of message consumers. It cannot record case actions. */
   @IsUrl(POSTGRES) readonly INTAKE_PROJECTIONS_DATABASE_URL!: string;
-  /** Role `intake_worker`: crosses organisations, has no way in from HTTP. */
+  /** Connection as `intake_worker`, the role of background work across organisations. No request uses it. */
   @IsUrl(POSTGRES) readonly INTAKE_WORKER_DATABASE_URL!: string;
   @IsUrl({ protocols: ['amqp', 'amqps'], require_tld: false }) readonly AMQP_URL!: string;
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** Role `intake_keys_app` of the key store, a database of its own with short-lived backups of its own (design 10, ruling 20). */
+  /** Connection as `intake_keys_app` to the key store, a separate database with short-lived backups. */
   @IsUrl(POSTGRES) readonly INTAKE_KEYS_DATABASE_URL!: string;
-  /** File with the keys that wrap every case's key: base64 lines of 32 random bytes, the first wraps. In neither database. */
+  /** File of base64 wrapping keys of 32 random bytes, one per line. The first wraps; all unwrap. */
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_PERSON_KEY_FILE?: string;
-  /** The same lines from the environment. */
+  /** The wrapping keys themselves, instead of a file. */
   @IsOptional() @IsString() @Length(44, 4096) readonly INTAKE_PERSON_KEYS?: string;
-  /** Or a transit engine (HashiCorp Vault, OpenBao) that wraps them: its mount, `https://vault.example:8200/v1/transit`. */
+  /** Mount of a transit engine (HashiCorp Vault, OpenBao) that wraps keys instead: `https://vault.example:8200/v1/transit`. */
   @IsOptional() @IsUrl({ protocols: ['http', 'https'], require_tld: false }) readonly INTAKE_TRANSIT_URL?: string;
-  /** Name of our key there, of an AEAD type. */
+  /** Name of the transit key, which must be an AEAD type. */
   @IsOptional() @Matches(/^[\w.-]{1,128}$/) readonly INTAKE_TRANSIT_KEY?: string;
+  /** File with the transit token. It is read for every request, so an agent can renew it. */
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_TRANSIT_TOKEN_FILE?: string;
 }

@@ -9,37 +9,41 @@ export class IssuerConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
   /** Trusted issuers, this one among them: who may invite signs in at any of them. */
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** Where browsers reach this issuer, and `iss` of its tokens. Passkeys belong to its host: never changed afterwards. */
+  /** Public address of this issuer, and the `iss` of its tokens. Passkeys depend on its host, so it must never change. */
   @IsUrl(HTTP) readonly ISSUER_URL!: string;
-  /** File of base64 lines of 32 random bytes: the first seals what is stored, all of them open it. */
+  /** File of base64 keys of 32 random bytes, one per line. The first encrypts stored data; all decrypt. */
   @IsString() @Length(1, 1_024) readonly ISSUER_KEY_FILE!: string;
+  /** The `aud` of its access tokens. */
   @IsString() @Length(1, 100) readonly ISSUER_AUDIENCE: string = 'safeguard';
   /** Where a browser returns to after sign-in, separated by commas: `/auth/callback/<id>` of the gateway. */
   @IsString() @Length(1, 2_000) readonly ISSUER_REDIRECT_URIS!: string;
-  /** Where the gateway is told that somebody signed out here. */
+  /** Gateway address that is notified of sign-outs. */
   @IsOptional() @IsUrl(HTTP) readonly ISSUER_BACK_CHANNEL_LOGOUT_URI?: string;
   /** The gateway's secret, as in its `signIn.clientSecretFile`. Only the demonstration signs people in without one. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly ISSUER_CLIENT_SECRET_FILE?: string;
-  /** Where cases are kept: it decides who may let somebody into one. */
+  /** Internal address of intake, which authorises invitations to cases. */
   @IsUrl(HTTP) readonly ISSUER_INTAKE_URL!: string;
-  /** Life of an access token: an account that was ended is good for at most this long. */
+  /** Lifetime of an access token. An ended account works for at most this long. */
   @Type(() => Number) @IsInt() @Min(60) @Max(3_600) readonly ISSUER_TOKEN_SECONDS: number = 600;
-  /** Age at which a signing key is followed by a new one. */
+  /** Age at which a signing key is replaced. */
   @Type(() => Number) @IsInt() @Min(1) @Max(730) readonly ISSUER_KEY_DAYS: number = 90;
+  /** Lifetime of an invitation link. */
   @Type(() => Number) @IsInt() @Min(1) @Max(720) readonly ISSUER_INVITATION_HOURS: number = 72;
-  /** Sends invitations: their links go to the invited alone. */
+  /** Mail host for invitations. */
   @IsUrl({ protocols: ['smtp', 'smtps'], require_tld: false }) readonly ISSUER_SMTP_URL!: string;
+  /** Sender of invitations. */
   @IsString() @Length(3, 200) readonly ISSUER_MAIL_FROM!: string;
   /** Organisations nobody is invited into, besides those that other issuers are bound to; separated by commas. */
   @IsOptional() @IsString() @Matches(/^[a-z0-9-]+(,[a-z0-9-]+)*$/) readonly ISSUER_CLOSED_ORGANISATIONS?: string;
   /** Systems of partners that sign in here: a JWK set of their public keys, each with `kid` (the client id), `organisation` and `roles`. */
   @IsOptional() @IsString() @Length(2, 100_000) readonly ISSUER_SYSTEMS?: string;
-  /** Tries of one address a minute to sign in, to recover or to accept; and all its requests. */
+  /** Limit per address on attempts to sign in, recover an account or accept an invitation. */
   @Type(() => Number) @IsInt() @Min(1) readonly ISSUER_ATTEMPTS_PER_MINUTE: number = 20;
+  /** Limit per address on all requests. */
   @Type(() => Number) @IsInt() @Min(1) readonly ISSUER_RATE_PER_MINUTE: number = 1_200;
-  /** Addresses or networks of reverse proxies whose X-Forwarded-For is believed, separated by commas. */
+  /** Addresses or networks of proxies whose X-Forwarded-For is trusted, separated by commas. */
   @IsOptional() @IsString() @Matches(/^[0-9a-fA-F.:/]+(,[0-9a-fA-F.:/]+)*$/) readonly ISSUER_TRUSTED_PROXIES?: string;
-  /** `true` signs anybody in as any of the demonstration's invented people: only at an address of this machine alone. */
+  /** `true` lets anybody sign in as any invented user. It works only on a loopback address. */
   @IsIn(['true', 'false']) readonly ISSUER_DEMONSTRATION: 'true' | 'false' = 'false';
   /** File with the private key of the demonstration's machines; made when missing. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly ISSUER_DEMONSTRATION_KEY_FILE?: string;

@@ -10,11 +10,13 @@ export class NotificationConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['amqp', 'amqps'], ...WITHOUT_TLD }) readonly AMQP_URL!: string;
   /** Trusted issuers of sign-in: a JSON list. */
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** Random texts of at least 24 characters, separated by commas: the first seals webhook secrets and signs links, all open. */
+  /** Random strings of at least 24 characters, separated by commas. The first encrypts webhooks and signs links; all are accepted. */
   @IsString() @Matches(/^[^,\s]{24,}(,[^,\s]{24,})*$/) readonly NOTIFICATION_KEYS!: string;
+  /** Mail host: `smtps://`, or `smtp://` with STARTTLS. TLS is required except on loopback or with `?requireTLS=false`. */
   @IsUrl({ protocols: ['smtp', 'smtps'], ...WITHOUT_TLD }) readonly NOTIFICATION_SMTP_URL!: string;
+  /** Sender of alerts and letters. */
   @IsString() @Length(3, 200) readonly NOTIFICATION_MAIL_FROM!: string;
-  /** The provider that takes text messages; without it there are none. */
+  /** Address of an SMS provider that accepts JSON. Without it, no text messages are sent. */
   @IsOptional() @IsUrl({ protocols: ['http', 'https'], ...WITHOUT_TLD }) readonly NOTIFICATION_SMS_URL?: string;
   /** Body for that provider: JSON with {to}, {text} and {id} inside its texts. */
   @IsJSON() readonly NOTIFICATION_SMS_BODY: string = '{"to":"{to}","text":"{text}","reference":"{id}"}';
@@ -24,8 +26,8 @@ export class NotificationConfig extends AuditLogConfig {
   @IsOptional() @IsString() @Matches(/^[A-Za-z0-9.:[\]-]+(,[A-Za-z0-9.:[\]-]+)*$/) readonly NOTIFICATION_WEBHOOK_PRIVATE_HOSTS?: string;
   /** Where people sign in; links in mails begin with it. */
   @IsUrl({ protocols: ['http', 'https'], ...WITHOUT_TLD }) readonly NOTIFICATION_PUBLIC_URL: string = 'http://127.0.0.1:8080';
-  /** From how many alerts of one kind within ten minutes they become one. */
+  /** Number of similar alerts within ten minutes from which they are grouped. */
   @Type(() => Number) @IsInt() @Min(2) @Max(10_000) readonly NOTIFICATION_STORM_SIZE: number = 20;
-  /** How often deadlines and deliveries are looked at; 0 = never, for tests that do it themselves. */
+  /** Interval for checking deadlines and deliveries. Only tests may set 0, which disables it. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly NOTIFICATION_DUE_POLL_MS: number = 1_000;
 }

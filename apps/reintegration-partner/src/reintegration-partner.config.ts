@@ -8,12 +8,12 @@ export class ReintegrationPartnerConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['amqp', 'amqps'], require_tld: false }) readonly AMQP_URL!: string;
   /** Trusted issuers of sign-in: a JSON list. */
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** How often deadlines are looked at, of which the shortest is hours; 0 = never, for tests that do it themselves. */
+  /** Interval for checking deadlines. Only tests may set 0, which disables it. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly REINTEGRATION_PARTNER_DUE_POLL_MS: number = 5_000;
   /** Loads invented partners for demonstration at start. Never where real people are served. */
   @Transform(({ value }) => (value === 'true' ? true : value === 'false' ? false : (value as unknown)))
   @IsBoolean()
   readonly REINTEGRATION_PARTNER_DEMONSTRATION: boolean = false;
-  /** Free places of each invented partner in each of its houses; left out, as many as such a house has. Load runs need more than any has. */
+  /** Overrides the free places at each location of an invented partner, for load tests. */
   @IsOptional() @Type(() => Number) @IsInt() @Min(1) @Max(1_000_000) readonly REINTEGRATION_PARTNER_DEMONSTRATION_PLACES?: number;
 }

@@ -3,11 +3,13 @@ import { IsIn, IsInt, IsIP, IsOptional, Max, Min } from 'class-validator';
 
 /** What every process of the mesh reads; a service adds its own class beside it. */
 export class ServiceConfig {
+  /** Port to listen on. Each service has its own default. */
   @IsOptional() @Type(() => Number) @IsInt() @Min(0) @Max(65_535) readonly PORT?: number;
-  /** Loopback unless told otherwise: only the gateway is meant to be reached from outside. */
+  /** Address to listen on. Only the gateway and the issuer should be reachable from outside. */
   @IsIP() readonly HOST: string = '127.0.0.1';
+  /** `fatal`, `error`, `warn`, `info`, `debug`, `trace` or `silent`. */
   @IsIn(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent'])
   readonly LOG_LEVEL: string = process.env['NODE_ENV'] === 'test' ? 'error' : 'info';
-  /** After this a stop no longer waits for what is in hand. */
+  /** How long a shutdown waits for running work. */
   @Type(() => Number) @IsInt() @Min(1) @Max(600) readonly STOP_GRACE_SECONDS: number = 25;
 }

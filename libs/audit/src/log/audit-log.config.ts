@@ -4,19 +4,19 @@ import { IsInt, IsOptional, IsString, Length, Matches, Max } from 'class-validat
 
 /** Every service that keeps an audit log is configured with these. */
 export class AuditLogConfig {
-  /** Ed25519 keys in PEM: the first signs this service's checkpoints, the others signed earlier ones. Kept apart from the database. */
+  /** PEM file of Ed25519 keys. The first signs checkpoints; the others verify earlier ones. Keep it apart from the database. */
   @IsString() @Length(1, 1024) readonly AUDIT_KEY_FILE!: string;
-  /** Ids of keys that are lost for good, as a refused start names them, separated by spaces: the service runs, and signs nothing. */
+  /** Ids of permanently lost keys, separated by spaces. The service then runs but signs nothing. */
   @IsOptional() @Matches(/^[0-9a-f]{8}( +[0-9a-f]{8})*$/) readonly AUDIT_LOST_KEYS?: string;
-  /** What the names of the logs begin with, worldwide unique: the public address, without scheme. Never changed afterwards. */
+  /** Prefix of the log names: the public address without its scheme. It cannot change after the first start. */
   @Matches(/^[a-z0-9][a-z0-9.:/_-]{0,199}$/) readonly AUDIT_ORIGIN: string = 'localhost/api/audit';
-  /** Verifier keys of witnesses whose cosignatures are taken, separated by spaces. */
+  /** Verifier keys of accepted witnesses, separated by spaces. */
   @IsOptional() @IsString() @Length(1, 20_000) readonly AUDIT_WITNESSES?: string;
-  /** Where witnesses (C2SP tlog-witness) take checkpoints, separated by spaces: each gets the newest once a minute. */
+  /** Witness addresses (C2SP tlog-witness), separated by spaces. Each receives the newest checkpoint once a minute. */
   @IsOptional()
   @Matches(/^\s*((https:\/\/|http:\/\/(localhost|127\.0\.0\.1)[:/])\S+\s*)+$/)
   @Length(1, 20_000)
   readonly AUDIT_SEND_TO?: string;
-  /** How often entries are numbered and signed; 0 = never, for tests that do it themselves. */
+  /** Interval for numbering and signing entries. Only tests may set 0, which disables it. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly AUDIT_EVERY_MS: number = 1_000;
 }

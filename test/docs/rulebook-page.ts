@@ -1,0 +1,84 @@
+import { DESTINATION_LEVELS, INDIVIDUAL_LEVELS } from '@safeguard/contracts';
+import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
+import type { Bibliography, OverlayRules, SafeguardRule } from '../../apps/country-risk/src/rulebook/rulebook-content.js';
+import { table } from './markdown.js';
+
+const WAIVERS = { none: 'none', L1: 'possible (L1)', 'senior-note': 'none; needs a senior note' };
+
+const code = (condition: string | boolean): string => `\`${String(condition).replaceAll(/\s+/g, ' ').trim()}\``;
+const factsIn = (condition: string | boolean): string[] => String(condition).match(/\bf\.\w+/g) ?? [];
+const cite = (sources: SafeguardRule['sources']): string =>
+  sources.map(({ instrument, article }) => `${instrument === 'ours' ? 'project policy' : instrument} ${article ?? ''}`.trim()).join('; ');
+
+const safeguardSection = (rule: SafeguardRule): string => `### ${rule.code} ${rule.title}
+
+${rule.question} ${rule.explanation}
+
+- **Remedy:** ${rule.remedy}
+- **Effect:** \`${rule.effect}\`. **Waiver:** ${WAIVERS[rule.lift]}.
+- **Applies when:** ${code(rule.applies)}
+- **Satisfied when:** ${code(rule.met)}
+- **Sources:** ${cite(rule.sources)}`;
+
+function overlaySection([state, { title, adds = [], strengthens = [], validDays = {} }]: [string, OverlayRules]): string {
+  const changes = [
+    ...strengthens.map((rule) => `- **${rule.code} is stricter.** ${rule.reason} (${cite(rule.sources)})`),
+    ...Object.entries(validDays).map(([kind, days]) => `- **${kind}** is valid for ${String(days)} days.`),
+  ];
+  return [`## Overlay ${state}`, `${title}.`, changes.join('\n'), ...adds.map(safeguardSection)].join('\n\n');
+}
+
+export function rulebookPage(): string {
+  const { factors, safeguards, levels, bibliography, overlays = {} } = loadRulebook().content;
+  const related = (condition: string): string =>
+    safeguards
+      .filter(({ applies }) => factsIn(applies).some((fact) => factsIn(condition).includes(fact)))
+      .map((rule) => rule.code)
+      .join(', ');
+  const sources: Bibliography = Object.assign(
+    {},
+    bibliography,
+    ...Object.values(overlays).map((each) => each.bibliography),
+  ) as Bibliography;
+  return `# Rulebook
+
+\`npm run reference\` generates this page from \`apps/country-risk/rulebook\`. **No lawyer has reviewed these rules.** See [how reviews work](../../concepts/risk-review.md) and [how to read the conditions](../../development/rulebook.md#conditions).
+
+## Risk factors
+
+**The weights are this project's own.** No law or study sets them. An unknown factor counts one class lower.
+
+A related safeguard is one that applies on the basis of the same facts. Every factor also affects the risk level, and through it SG-44 to SG-46.
+
+${table(
+  ['Code', 'Factor', 'Weight', 'Related safeguards', 'Condition'],
+  factors.map((factor) => [factor.code, factor.title, factor.weight, related(factor.condition), code(factor.condition)]),
+)}
+
+## Overall level
+
+Rows are the individual level, and columns the destination level. This table is also the project's own.
+
+${table(
+  ['Individual', ...DESTINATION_LEVELS],
+  INDIVIDUAL_LEVELS.map((individual) => [individual, ...DESTINATION_LEVELS.map((level) => levels.overall[individual][level])]),
+)}
+
+## Safeguards
+
+In conditions, \`own\` means a voluntary return, and \`enforced\` any other. \`mayOwn\` also covers an unknown basis. In remedies, N-09 refers to seeking protection or residence for the person, outside this system.
+
+${safeguards.map(safeguardSection).join('\n\n')}
+
+${Object.entries(overlays).map(overlaySection).join('\n\n')}
+
+## Sources
+
+Check a source marked "verify" against the original before relying on it.
+
+${table(
+  ['Abbreviation', 'Source', 'Status'],
+  Object.entries(sources).map(([key, { title, verify }]) => [key, title, verify === true ? 'verify' : '']),
+)}
+`;
+}
