@@ -60,6 +60,7 @@ import { WebhookAddresses } from './webhook/webhook-addresses.service.js';
 import { WebhookSecrets } from './webhook/webhook-secrets.service.js';
 import { WebhookState } from './webhook/webhook-state.service.js';
 import { WebhookService } from './webhook/webhook.service.js';
+import { ENTITIES } from './entities.js';
 
 const ALERTING = [
   AlertService,
@@ -78,7 +79,7 @@ export class NotificationModule {
     return {
       module: NotificationModule,
       imports: [
-        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
+        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
         // One batch after the other: two at a time would wait for the same counters of storms, each with half the messages.
         MessagingModule.forRoot({
           service: 'notification',

@@ -74,6 +74,7 @@ import { NoteService } from './thread/note.service.js';
 import { DueWorker } from './timer/due.worker.js';
 import { CaseEffectsService } from './support-request/case-effects.service.js';
 import { DoubtService } from './support-request/doubt.service.js';
+import { ENTITIES } from './entities.js';
 
 registerConstraintProblems(CONSTRAINT_PROBLEMS);
 
@@ -83,7 +84,7 @@ export class ReintegrationPartnerModule {
     return {
       module: ReintegrationPartnerModule,
       imports: [
-        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
+        PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
         // One batch after the other: two at a time are two of half the size, which cost nearly as much each.
         MessagingModule.forRoot({
           service: 'reintegration-partner',

@@ -9,26 +9,6 @@ export interface FeedRow {
   readonly timeZone: string;
 }
 
-/** One for each person: a new address ends the one before. */
-export async function replaceFeed(
-  tx: Tx,
-  feed: { readonly feedId: string; readonly userId: string; readonly organisation: string; readonly roles: readonly string[] },
-  at: Date,
-): Promise<void> {
-  await deleteFeed(tx, feed.userId, feed.organisation);
-  await tx.query('INSERT INTO calendar_feed (calendar_feed_id, user_id, organisation, roles, created_at) VALUES ($1, $2, $3, $4, $5)', [
-    feed.feedId,
-    feed.userId,
-    feed.organisation,
-    feed.roles,
-    at,
-  ]);
-}
-
-export async function deleteFeed(tx: Tx, userId: string, organisation: string): Promise<void> {
-  await tx.query('DELETE FROM calendar_feed WHERE user_id = $1 AND organisation = $2', [userId, organisation]);
-}
-
 /** With the roles of its owner's last sign-in; undefined when that was before `stillHereOn`. */
 export async function readFeed(tx: Tx, feedId: string, stillHereOn: string): Promise<FeedRow | undefined> {
   const [row] = await tx.query<FeedRow[]>(

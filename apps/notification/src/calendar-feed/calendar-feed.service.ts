@@ -8,8 +8,9 @@ import { NotificationConfig } from '../notification.config.js';
 import { stillHereOn } from '../presence/presence.service.js';
 import { SecretBox } from '../secret/secret-box.service.js';
 import { headline, noticeLines } from '../text/notice-lines.js';
-import { deleteFeed, readFeed, replaceFeed } from './calendar-feed.queries.js';
+import { readFeed } from './calendar-feed.queries.js';
 import { icsOf } from './ics.js';
+import { CalendarFeed } from './calendar-feed.entity.js';
 
 /** Deadlines of alerts for calendar programs, which cannot sign in: whoever holds the address reads, until it is replaced or ended. */
 @Injectable()
@@ -26,7 +27,9 @@ export class CalendarFeedService {
     return this.transactions.answer(caller, async (tx) => {
       const feedId = newId();
       const { userId, organisation, roles } = caller;
-      await replaceFeed(tx, { feedId, userId, organisation, roles }, this.clock.now());
+      const feeds = tx.getRepository(CalendarFeed);
+      await feeds.delete({ userId, organisation });
+      await feeds.insert({ feedId, userId, organisation, roles, createdAt: this.clock.now() });
       await recordAudit(tx, { action: 'calendar-feed.create', caller, subject: feedId, detail: {} }, this.clock.now());
       return { url: `${this.application}/api/calendar/${this.secrets.token('calendar', feedId)}.ics` };
     });
@@ -34,7 +37,7 @@ export class CalendarFeedService {
 
   end(caller: Caller): Promise<void> {
     return this.transactions.answer(caller, async (tx) => {
-      await deleteFeed(tx, caller.userId, caller.organisation);
+      await tx.getRepository(CalendarFeed).delete({ userId: caller.userId, organisation: caller.organisation });
       const { userId: subject } = caller;
       await recordAudit(tx, { action: 'calendar-feed.end', caller, subject, detail: {} }, this.clock.now());
     });

@@ -5,7 +5,8 @@ import type { Tx } from '@safeguard/persistence';
 import type { AudienceEntry } from '../alert/audience.js';
 import type { DutyOccasion } from '../delivery/delivery.service.js';
 import { allContacts, calendarsOf } from './organisation.queries.js';
-import type { DutyContact, RosterContact } from './organisation.queries.js';
+import type { RosterContact } from './organisation.queries.js';
+import type { DutyContact } from './duty-contact.entity.js';
 
 export type Contact = DutyOccasion['contact'];
 

@@ -1,7 +1,7 @@
 import type { OrganisationCalendar, OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { Language } from '../text/catalogue.js';
 import { lastHereOf } from '../presence/somebody-here.js';
+import type { DutyContact } from './duty-contact.entity.js';
 
 export interface CalendarRow extends OrganisationCalendar {
   readonly organisation: string;
@@ -28,38 +28,13 @@ export async function writeCalendar(tx: Tx, row: CalendarRow): Promise<number> {
   return written?.version ?? 1;
 }
 
-export interface DutyContact {
-  readonly organisation: string;
-  readonly role: string;
-  /** 1 is called first. */
-  readonly position: number;
-  readonly channel: 'email' | 'sms';
-  readonly address: string;
-  readonly language: Language;
-  readonly timeZone: string;
-}
-
-const COLUMNS = `organisation, role, position, channel, address, language, time_zone AS "timeZone"`;
-
-export function dutyContactsOf(tx: Tx, organisation: string): Promise<DutyContact[]> {
-  return tx.query<DutyContact[]>(`SELECT ${COLUMNS} FROM duty_contact WHERE organisation = $1 ORDER BY role, position`, [organisation]);
-}
-
 /** `lastHereOn`: of anybody of its organisation. */
 export type RosterContact = DutyContact & { readonly lastHereOn?: string | null };
 
 export function allContacts(tx: Tx): Promise<RosterContact[]> {
   return tx.query(
-    `SELECT ${COLUMNS}, ${lastHereOf('c.organisation')}::text AS "lastHereOn" FROM duty_contact c ORDER BY organisation, role, position`,
-  );
-}
-
-export async function replaceDutyContacts(tx: Tx, organisation: string, role: string, contacts: readonly DutyContact[]): Promise<void> {
-  await tx.query('DELETE FROM duty_contact WHERE organisation = $1 AND role = $2', [organisation, role]);
-  await tx.query(
-    `INSERT INTO duty_contact (organisation, role, position, channel, address, language, time_zone)
-     SELECT $1, $2, position, channel, address, language, "timeZone"
-     FROM jsonb_to_recordset($3::jsonb) AS r (position int, channel text, address text, language text, "timeZone" text)`,
-    [organisation, role, JSON.stringify(contacts)],
+    `SELECT organisation, role, position, channel, address, language, time_zone AS "timeZone",
+       ${lastHereOf('c.organisation')}::text AS "lastHereOn"
+     FROM duty_contact c ORDER BY organisation, role, position`,
   );
 }

@@ -11,8 +11,8 @@ import { NotificationConfig } from '../notification.config.js';
 import { objections } from '../subscription/check-subscription.js';
 import { hasLongBreak, LONGEST_BREAK_DAYS } from './long-break.js';
 import type { ArrangeCalendarDto, CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
-import type { DutyContact } from './organisation.queries.js';
-import { calendarsOf, dutyContactsOf, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
+import { calendarsOf, writeCalendar } from './organisation.queries.js';
+import { DutyContact } from './duty-contact.entity.js';
 
 const timeZoneProblem = (pointer: string) => ({ pointer, rule: 'time-zone', detail: 'must be the IANA name of a time zone' });
 const LONG_BREAK = {
@@ -35,7 +35,9 @@ export class OrganisationService {
   /** Who looks after one person is a guest of the organisation: whom it calls is not for them. */
   async duty(caller: Caller): Promise<DutyList> {
     if (caller.roles.every((role) => TOLD_BY_INVITATION.includes(role))) return { items: [] };
-    const rows = await this.transactions.run(caller, (tx) => dutyContactsOf(tx, caller.organisation));
+    const rows = await this.transactions.run(caller, (tx) =>
+      tx.getRepository(DutyContact).find({ where: { organisation: caller.organisation }, order: { role: 'ASC', position: 'ASC' } }),
+    );
     const items = [...new Set(rows.map((row) => row.role))].map((role) => ({
       role,
       contacts: rows
@@ -60,10 +62,12 @@ export class OrganisationService {
       });
       // One at a time reads and replaces: an empty list has no row to lock.
       await lockName(tx, `duty:${organisation}`);
-      const before = (await dutyContactsOf(tx, organisation)).filter((row) => row.role === role);
+      const duty = tx.getRepository(DutyContact);
+      const before = await duty.find({ where: { organisation, role }, order: { position: 'ASC' } });
       const named = before.map(({ address }) => address);
       if (!isDeepStrictEqual(replaces ?? named, named)) throw new Problem('revision-changed', 412, 'The list changed since you read it.');
-      await replaceDutyContacts(tx, organisation, role, rows);
+      await duty.delete({ organisation, role });
+      await duty.insert(rows);
       const told = (list: readonly DutyContact[]): object => ({ contacts: list.map((row) => this.commitments.inPlaceOf(row, 'address')) });
       const detail = { role, changes: changesBetween(told(before), told(rows)) };
       await recordAudit(tx, { action: 'duty.name', caller, subject: organisation, detail }, this.clock.now());

@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { isTimeZone } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems } from '@safeguard/platform';
 import type { RecipientDto, RecipientView } from './recipient.dto.js';
-import { readRecipient, writeRecipient } from './recipient.queries.js';
-import type { RecipientRow } from './recipient.queries.js';
+import { Recipient } from './recipient.entity.js';
 
 /** How the caller wants to be told, whatever they subscribed to. */
 @Injectable()
@@ -16,7 +16,7 @@ export class RecipientService {
   ) {}
 
   async read(caller: Caller): Promise<RecipientView> {
-    return viewOf(await this.transactions.run(caller, (tx) => readRecipient(tx, caller.userId, caller.organisation)));
+    return viewOf(await this.transactions.run(caller, (tx) => lockRecipient(tx, caller)));
   }
 
   /** What is left out stays as it is. Counts from the next delivery that is written. */
@@ -25,9 +25,9 @@ export class RecipientService {
       throw new FieldProblems([{ pointer: '#/timeZone', rule: 'time-zone', detail: 'must be the IANA name of a time zone' }]);
     }
     return this.transactions.answer(caller, async (tx) => {
-      const known = await readRecipient(tx, caller.userId, caller.organisation);
+      const known = await lockRecipient(tx, caller);
       const row = { ...known, ...quietOf(dto), language: dto.language ?? known.language, timeZone: dto.timeZone ?? known.timeZone };
-      await writeRecipient(tx, caller.userId, caller.organisation, row);
+      await tx.getRepository(Recipient).upsert(row, ['userId', 'organisation']);
       const { userId: subject } = caller;
       await recordAudit(
         tx,
@@ -39,16 +39,22 @@ export class RecipientService {
   }
 }
 
+/** The defaults if the caller has never changed anything. */
+async function lockRecipient(tx: Tx, { userId, organisation }: Caller): Promise<Recipient> {
+  const stored = await tx.getRepository(Recipient).findOne({ where: { userId, organisation }, lock: { mode: 'pessimistic_write' } });
+  return stored ?? { userId, organisation, language: 'en', timeZone: 'UTC', quietFrom: null, quietTo: null };
+}
+
 const minuteOf = (clock: string): number => Number(clock.slice(0, 2)) * 60 + Number(clock.slice(3));
 const clockOf = (minute: number): string => `${String(Math.floor(minute / 60)).padStart(2, '0')}:${String(minute % 60).padStart(2, '0')}`;
 
-function quietOf({ quietHours }: RecipientDto): Partial<RecipientRow> {
+function quietOf({ quietHours }: RecipientDto): Partial<Recipient> {
   if (quietHours === undefined) return {};
   if (quietHours === null) return { quietFrom: null, quietTo: null };
   return { quietFrom: minuteOf(quietHours.from), quietTo: minuteOf(quietHours.to) };
 }
 
-function viewOf({ language, timeZone, quietFrom, quietTo }: RecipientRow): RecipientView {
+function viewOf({ language, timeZone, quietFrom, quietTo }: Recipient): RecipientView {
   const quietHours = quietFrom === null || quietTo === null ? null : { from: clockOf(quietFrom), to: clockOf(quietTo) };
   return { language, timeZone, quietHours };
 }

@@ -1,7 +1,7 @@
-import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { Language } from '../text/catalogue.js';
 import type { Subscription } from './match-subscriptions.js';
+import { StoredSubscription } from './subscription.entity.js';
 
 /** Organisation and roles are those of the owner's last sign-in; without one in that organisation it tells nobody. */
 export type SubscriptionRow = Subscription & {
@@ -34,46 +34,6 @@ export function ownSubscriptions(tx: Tx, userId: string, organisation: string): 
   ]);
 }
 
-/** Requests side by side would each count without the others. */
-export async function lockSubscriptionsOf(tx: Tx, userId: string): Promise<void> {
-  await lockName(tx, `subscriptions:${userId}`);
-}
-
-export type SubscriptionWrite = Omit<Subscription, 'language' | 'timeZone' | 'quiet'>;
-
-export async function insertSubscription(tx: Tx, row: SubscriptionWrite, at: Date): Promise<void> {
-  await tx.query(
-    `INSERT INTO subscription (subscription_id, user_id, organisation, roles, topics, states, min_severity, country, for_organisation,
-       channel, address, webhook_id, digest, created_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
-    [
-      row.subscriptionId,
-      row.userId,
-      row.organisation,
-      row.roles,
-      row.topics,
-      row.states,
-      row.minSeverity,
-      row.country,
-      row.forOrganisation,
-      row.channel,
-      row.address,
-      row.webhookId,
-      row.digest,
-      at,
-    ],
-  );
-}
-
-/** Locks it against its end. */
-export async function isOwnWebhook(tx: Tx, webhookId: string, userId: string, organisation: string): Promise<boolean> {
-  const rows = await tx.query<unknown[]>('SELECT FROM webhook WHERE webhook_id = $1 AND user_id = $2 AND organisation = $3 FOR KEY SHARE', [
-    webhookId,
-    userId,
-    organisation,
-  ]);
-  return rows.length > 0;
-}
-
 /** Whose subscription it is; undefined when it has ended. */
 export async function subscriber(
   tx: Tx,
@@ -87,32 +47,20 @@ export async function subscriber(
   return row;
 }
 
-/** What somebody chose to be told, and where. */
-export type Chosen = Pick<
-  SubscriptionWrite,
-  'topics' | 'states' | 'minSeverity' | 'country' | 'forOrganisation' | 'channel' | 'address' | 'webhookId' | 'digest'
->;
-
-/** Ends a subscription of this user and says what it was; what was not sent yet is not sent any more. */
+/** Ends a subscription of this user and returns it. Its unsent deliveries are cancelled. */
 export async function deleteSubscription(
   tx: Tx,
   subscriptionId: string,
   userId: string,
   organisation: string,
-): Promise<Chosen | undefined> {
-  const owned = await tx.query<unknown[]>(
-    'SELECT 1 FROM subscription WHERE subscription_id = $1 AND user_id = $2 AND organisation = $3 FOR UPDATE',
-    [subscriptionId, userId, organisation],
-  );
-  if (owned.length === 0) return undefined;
+): Promise<StoredSubscription | undefined> {
+  const subscriptions = tx.getRepository(StoredSubscription);
+  const owned = await subscriptions.findOne({ where: { subscriptionId, userId, organisation }, lock: { mode: 'pessimistic_write' } });
+  if (owned === null) return undefined;
   await tx.query(
     `UPDATE delivery SET state = 'cancelled', attempt_at = NULL WHERE subscription_id = $1 AND state IN ('pending', 'collected')`,
     [subscriptionId],
   );
-  const [[chosen]] = await tx.query<[Chosen[], number]>(
-    `DELETE FROM subscription WHERE subscription_id = $1 RETURNING topics, states, min_severity AS "minSeverity", country,
-       for_organisation AS "forOrganisation", channel, address, webhook_id AS "webhookId", digest`,
-    [subscriptionId],
-  );
-  return chosen;
+  await subscriptions.delete({ subscriptionId });
+  return owned;
 }

@@ -1,22 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import { Commitments } from '@safeguard/audit';
 import type { Caller } from '@safeguard/identity';
-import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { lockName, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { NotificationConfig } from '../notification.config.js';
 import type { Language } from '../text/catalogue.js';
 import { WebhookAddresses } from '../webhook/webhook-addresses.service.js';
 import { objections } from './check-subscription.js';
 import type { SubscriptionDto, SubscriptionList, SubscriptionView } from './subscription.dto.js';
-import {
-  deleteSubscription,
-  insertSubscription,
-  isOwnWebhook,
-  lockSubscriptionsOf,
-  ownSubscriptions,
-  subscriber,
-} from './subscription.queries.js';
-import type { Chosen, SubscriptionWrite } from './subscription.queries.js';
+import { deleteSubscription, ownSubscriptions, subscriber } from './subscription.queries.js';
+import { StoredSubscription } from './subscription.entity.js';
 
 /** Enough for everybody, and too few to make a flood. */
 const MOST = 50;
@@ -45,13 +38,14 @@ export class SubscriptionService {
     if (found.length > 0) throw new FieldProblems(found);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      await lockSubscriptionsOf(tx, caller.userId);
-      const own = await ownSubscriptions(tx, caller.userId, caller.organisation);
-      if (own.length >= MOST) throw new Problem('too-many-subscriptions', 409, `Nobody keeps more than ${MOST} subscriptions.`);
-      if (dto.webhookId !== undefined && !(await isOwnWebhook(tx, dto.webhookId, caller.userId, caller.organisation))) {
+      // Concurrent requests would each count without the others.
+      await lockName(tx, `subscriptions:${caller.userId}`);
+      const count = await tx.getRepository(StoredSubscription).countBy({ userId: caller.userId, organisation: caller.organisation });
+      if (count >= MOST) throw new Problem('too-many-subscriptions', 409, `Nobody keeps more than ${MOST} subscriptions.`);
+      if (dto.webhookId !== undefined && !(await this.addresses.isOwn(tx, dto.webhookId, caller))) {
         throw new FieldProblems([{ pointer: '#/webhookId', rule: 'webhook', detail: 'must be a webhook of yours' }]);
       }
-      const row: SubscriptionWrite = {
+      const row: StoredSubscription = {
         subscriptionId: newId(),
         userId: caller.userId,
         organisation: caller.organisation,
@@ -65,8 +59,9 @@ export class SubscriptionService {
         address: dto.address ?? null,
         webhookId: dto.webhookId ?? null,
         digest: dto.digest ?? 'immediate',
+        createdAt: at,
       };
-      await insertSubscription(tx, row, at);
+      await tx.getRepository(StoredSubscription).insert(row);
       await recordAudit(tx, { action: 'subscription.create', caller, subject: row.subscriptionId, detail: this.told(row) }, at);
       return viewOf(row, await this.addresses.shownTo(tx, caller.organisation, caller.userId));
     });
@@ -99,14 +94,14 @@ export class SubscriptionService {
   }
 
   /** For the log; where a webhook receives, its own entry says. */
-  private told(row: Chosen): Readonly<Record<string, unknown>> {
+  private told(row: StoredSubscription): Readonly<Record<string, unknown>> {
     const { topics, states, minSeverity, country, forOrganisation, channel, address, webhookId, digest } = row;
     const chosen = { topics, states, minSeverity, country, forOrganisation, channel, address, webhookId, digest };
     return this.commitments.inPlaceOf(chosen, 'address');
   }
 }
 
-function viewOf(row: SubscriptionWrite, urls: ReadonlyMap<string, string | null>): SubscriptionView {
+function viewOf(row: StoredSubscription, urls: ReadonlyMap<string, string | null>): SubscriptionView {
   const { subscriptionId, topics, states, minSeverity, country, forOrganisation, channel, webhookId, digest } = row;
   const address = webhookId === null ? row.address : (urls.get(webhookId) ?? null);
   return { subscriptionId, topics, states, minSeverity, country, organisation: forOrganisation, channel, address, webhookId, digest };

@@ -1,12 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import type { Tx } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { SecretBox } from '../secret/secret-box.service.js';
 import { WebhookSecrets } from './webhook-secrets.service.js';
-import { lockUnsealed, setSealedUrl, storedAddress, webhooksOf } from './webhook.queries.js';
-import type { StoredAddress } from './webhook.queries.js';
+import { lockUnsealed } from './webhook.queries.js';
+import { Webhook } from './webhook.entity.js';
+import type { StoredAddress } from './webhook.entity.js';
 
 const placeOf = (webhookId: string): string => `webhook-address:${webhookId}`;
 
@@ -26,11 +27,18 @@ export class WebhookAddresses {
     return this.box.seal(placeOf(webhookId), url);
   }
 
+  /** Whether the webhook belongs to this user. Keeps it from being removed until the commit. */
+  async isOwn(tx: Tx, webhookId: string, { organisation, userId }: AccessContext): Promise<boolean> {
+    return (
+      (await tx.getRepository(Webhook).findOne({ where: { webhookId, organisation, userId }, lock: { mode: 'for_key_share' } })) !== null
+    );
+  }
+
   /** Undefined of one that was removed. Throws where it does not open: the delivery waits, and counts as failed. */
   async toSendTo(webhookId: string): Promise<string | undefined> {
     if (!this.remembered.has(webhookId)) {
-      const stored = await this.transactions.run(SYSTEM, (tx) => storedAddress(tx, webhookId));
-      if (stored !== undefined) this.remembered.set(webhookId, this.open(stored));
+      const stored = await this.transactions.run(SYSTEM, (tx) => tx.getRepository(Webhook).findOneBy({ webhookId }));
+      if (stored !== null) this.remembered.set(webhookId, this.open(stored));
     }
     return this.remembered.get(webhookId);
   }
@@ -46,7 +54,8 @@ export class WebhookAddresses {
 
   /** By webhook. */
   async shownTo(tx: Tx, organisation: string, userId: string): Promise<Map<string, string | null>> {
-    return new Map((await webhooksOf(tx, organisation, userId)).map((row) => [row.webhookId, this.shown(row)]));
+    const webhooks = await tx.getRepository(Webhook).findBy({ organisation, userId });
+    return new Map(webhooks.map((row) => [row.webhookId, this.shown(row)]));
   }
 
   /** @throws Problem `address-lost`: nothing that its owner does would make it deliver. */
@@ -58,7 +67,8 @@ export class WebhookAddresses {
 
   /** Under the first key. */
   async sealAnew(tx: Tx, stored: StoredAddress): Promise<void> {
-    await setSealedUrl(tx, stored.webhookId, this.seal(stored.webhookId, this.required(stored)));
+    const { webhookId } = stored;
+    await tx.getRepository(Webhook).update({ webhookId }, { plainUrl: '', sealedUrl: this.seal(webhookId, this.required(stored)) });
   }
 
   /** A portion of what an older version left in the clear. Not under a wrong key, with which the only copy would be thrown away. */

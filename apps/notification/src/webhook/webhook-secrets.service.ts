@@ -5,9 +5,9 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { randomBytes } from 'node:crypto';
+import { IsNull, Not } from 'typeorm';
 import { SecretBox } from '../secret/secret-box.service.js';
-import { endSecrets, insertSecret, secretsOf } from './webhook.queries.js';
-import type { SealedSecret } from './webhook.queries.js';
+import { WebhookSecret } from './webhook-secret.entity.js';
 
 /** Both secrets sign for so long, so that a receiver can change over without missing anything. */
 const OVERLAP_MS = DAY_MS;
@@ -20,7 +20,7 @@ const placeOf = (webhookId: string): string => `webhook:${webhookId}`;
 /** What webhooks are signed with; sealed in the database, shown once. */
 @Injectable()
 export class WebhookSecrets {
-  private readonly remembered = new LRUCache<string, SealedSecret[]>(REMEMBERED);
+  private readonly remembered = new LRUCache<string, WebhookSecret[]>(REMEMBERED);
 
   constructor(
     private readonly transactions: Transactions,
@@ -30,8 +30,10 @@ export class WebhookSecrets {
   /** A new secret; those before it sign along for a day, the one before last no more. */
   async rotate(tx: Tx, webhookId: string, at: Date): Promise<string> {
     const secret = `whsec_${randomBytes(32).toString('base64')}`;
-    await endSecrets(tx, webhookId, new Date(at.getTime() + OVERLAP_MS));
-    await insertSecret(tx, { id: newId(), webhookId, sealed: this.box.seal(placeOf(webhookId), secret) }, at);
+    const secrets = tx.getRepository(WebhookSecret);
+    await secrets.delete({ webhookId, expiresAt: Not(IsNull()) });
+    await secrets.update({ webhookId }, { expiresAt: new Date(at.getTime() + OVERLAP_MS) });
+    await secrets.insert({ secretId: newId(), webhookId, sealed: this.box.seal(placeOf(webhookId), secret), createdAt: at });
     this.remembered.delete(webhookId);
     return secret;
   }
@@ -40,7 +42,9 @@ export class WebhookSecrets {
   async usable(webhookId: string, at: Date): Promise<string[]> {
     let known = this.remembered.get(webhookId);
     if (known === undefined) {
-      known = await this.transactions.run(SYSTEM, (tx) => secretsOf(tx, webhookId));
+      known = await this.transactions.run(SYSTEM, (tx) =>
+        tx.getRepository(WebhookSecret).find({ where: { webhookId }, order: { createdAt: 'DESC', expiresAt: 'DESC' }, take: 3 }),
+      );
       this.remembered.set(webhookId, known);
     }
     return known

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Commitments } from '@safeguard/audit';
 import type { Caller } from '@safeguard/identity';
-import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
+import { changesBetween, lockName, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -9,10 +9,11 @@ import { WebhookClient } from '../channel/webhook.client.js';
 import { DeliveryLog } from '../delivery/delivery-log.service.js';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import type { DeliveryPage, TestView, WebhookDto, WebhookList, WebhookSecretView, WebhookView } from './webhook.dto.js';
-import { activateWebhook, deleteWebhook, insertWebhook, lockWebhook, lockWebhooksOf, webhooksOf } from './webhook.queries.js';
-import type { StoredAddress, WebhookRow } from './webhook.queries.js';
+import { deleteWebhook } from './webhook.queries.js';
 import { WebhookAddresses } from './webhook-addresses.service.js';
 import { WebhookSecrets } from './webhook-secrets.service.js';
+import { Webhook } from './webhook.entity.js';
+import type { StoredAddress } from './webhook.entity.js';
 
 const MOST = 10;
 const TEST = { kind: 'test', code: 'webhook.test', severity: null, alertId: null, caseRef: null, country: null, state: null } as const;
@@ -32,7 +33,10 @@ export class WebhookService {
   ) {}
 
   async list(caller: Caller): Promise<WebhookList> {
-    const rows = await this.transactions.run(caller, (tx) => webhooksOf(tx, caller.organisation, caller.userId));
+    const where = { organisation: caller.organisation, userId: caller.userId };
+    const rows = await this.transactions.run(caller, (tx) =>
+      tx.getRepository(Webhook).find({ where, order: { createdAt: 'ASC', webhookId: 'ASC' } }),
+    );
     return { items: rows.map((row) => this.viewOf(row)) };
   }
 
@@ -40,15 +44,16 @@ export class WebhookService {
     const objection = this.client.objectionTo(url);
     if (objection !== null) throw new FieldProblems([{ pointer: '#/url', rule: 'webhook-address', detail: objection }]);
     return this.transactions.answer(caller, async (tx) => {
-      await lockWebhooksOf(tx, caller.userId);
-      if ((await webhooksOf(tx, caller.organisation, caller.userId)).length >= MOST) {
+      const { organisation, userId, roles } = caller;
+      // Concurrent requests would each count without the others.
+      await lockName(tx, `webhooks:${userId}`);
+      if ((await tx.getRepository(Webhook).countBy({ organisation, userId })) >= MOST) {
         throw new Problem('too-many-webhooks', 409, `Nobody keeps more than ${MOST} webhooks.`);
       }
       const at = this.clock.now();
       const webhookId = newId();
-      const { organisation, userId, roles } = caller;
       const address = { webhookId, plainUrl: '', sealedUrl: this.addresses.seal(webhookId, url) };
-      await insertWebhook(tx, { ...address, organisation, userId, roles }, at);
+      await tx.getRepository(Webhook).insert({ ...address, organisation, userId, roles, state: 'active', createdAt: at });
       const secret = await this.secrets.rotate(tx, webhookId, at);
       await this.record(tx, caller, 'webhook.create', address);
       return { webhookId, secret };
@@ -83,7 +88,7 @@ export class WebhookService {
     return this.onOwn(caller, webhookId, async (tx, row) => {
       this.addresses.required(row);
       const active = { state: 'active', disabledAt: null, disabledReason: null } as const;
-      await activateWebhook(tx, webhookId);
+      await tx.getRepository(Webhook).update({ webhookId }, active);
       await this.log.endFailure(tx, webhookId);
       await this.record(tx, caller, 'webhook.activate', row, { changes: changesBetween(row, active) });
       return this.viewOf({ ...row, ...active });
@@ -97,11 +102,11 @@ export class WebhookService {
     });
   }
 
-  private onOwn<T>(caller: Caller, webhookId: string, work: (tx: Tx, row: WebhookRow) => Promise<T>): Promise<T> {
+  private onOwn<T>(caller: Caller, webhookId: string, work: (tx: Tx, row: Webhook) => Promise<T>): Promise<T> {
     return this.transactions.answer(caller, async (tx) => work(tx, await own(tx, caller, webhookId)));
   }
 
-  private viewOf(row: WebhookRow): WebhookView {
+  private viewOf(row: Webhook): WebhookView {
     const { webhookId, state, disabledReason, disabledAt, createdAt } = row;
     return { webhookId, url: this.addresses.shown(row), state, disabledReason, disabledAt, createdAt };
   }
@@ -113,8 +118,8 @@ export class WebhookService {
   }
 }
 
-async function own(tx: Tx, caller: Caller, webhookId: string): Promise<WebhookRow> {
-  const row = await lockWebhook(tx, webhookId, caller.organisation, caller.userId);
-  if (row === undefined) throw new Problem('not-found', 404, 'There is no such webhook of yours.');
+async function own(tx: Tx, { organisation, userId }: Caller, webhookId: string): Promise<Webhook> {
+  const row = await tx.getRepository(Webhook).findOne({ where: { webhookId, organisation, userId }, lock: { mode: 'pessimistic_write' } });
+  if (row === null) throw new Problem('not-found', 404, 'There is no such webhook of yours.');
   return row;
 }

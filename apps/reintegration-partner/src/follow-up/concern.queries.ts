@@ -59,23 +59,3 @@ export async function knowsCountry(tx: Tx, { caseRef, country }: FollowedCase, p
   );
   return rows.length > 0;
 }
-
-export async function insertConcern(
-  tx: Tx,
-  concern: {
-    readonly concernId: string;
-    readonly caseRef: string;
-    readonly safety: string;
-    readonly retrafficking: string;
-    readonly by: string;
-    readonly told: object | null;
-  },
-  at: Date,
-): Promise<void> {
-  const { concernId, caseRef, safety, retrafficking, by, told } = concern;
-  await tx.query(
-    `INSERT INTO concern (concern_id, case_ref, safety, retrafficking, recorded_by, recorded_for, recorded_at)
-     VALUES ($1, $2, $3, $4, $5, $6, $7)`,
-    [concernId, caseRef, safety, retrafficking, by, told === null ? null : JSON.stringify(told), at],
-  );
-}

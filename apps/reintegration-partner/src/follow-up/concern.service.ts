@@ -8,11 +8,12 @@ import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followUnawaited, followedCase, insertConcern, knowsCountry, whoPromised } from './concern.queries.js';
+import { followUnawaited, followedCase, knowsCountry, whoPromised } from './concern.queries.js';
 import type { Reporter } from './concern.queries.js';
 import { tellsOfHarm } from './follow-up-findings.js';
 import { nextEventVersion } from './follow-up.queries.js';
 import type { FollowedCase } from './followed-case.js';
+import { Concern } from './concern.entity.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()
@@ -51,7 +52,17 @@ export class ConcernService {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
     }
     const concernId = newId();
-    await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
+    await tx
+      .getRepository(Concern)
+      .insert({
+        concernId,
+        caseRef: followed.caseRef,
+        safety,
+        retrafficking,
+        recordedBy: caller.userId,
+        recordedFor: told ?? null,
+        recordedAt: at,
+      });
     const partner = whose.isOut ? [] : answersFor(whose);
     // No former partner is told a country, also where it is the same: the gap would say that it has changed.
     const isCountryKnown = await asSystem(tx, () => knowsCountry(tx, followed, whose.partnerId));

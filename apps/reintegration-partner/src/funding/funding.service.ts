@@ -3,7 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { FundingTermsDto, FundingTermsList } from './funding.dto.js';
-import { fundingTerms, setFundingTerms } from './funding.queries.js';
+import { FundingTerms } from './funding-terms.entity.js';
 
 /** What the caller's authority pays. Every offer carries the terms that hold when it is made. */
 @Injectable()
@@ -14,17 +14,26 @@ export class FundingService {
   ) {}
 
   list(caller: Caller): Promise<FundingTermsList> {
-    return this.transactions.run(caller, async (tx) => ({ items: await fundingTerms(tx, caller.organisation) }));
+    return this.transactions.run(caller, async (tx) => {
+      const stored = await tx.getRepository(FundingTerms).find({ where: { authority: caller.organisation }, order: { country: 'ASC' } });
+      return { items: stored.map(viewOf) };
+    });
   }
 
   set(caller: Caller, terms: FundingTermsDto): Promise<FundingTermsDto> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const before = (await fundingTerms(tx, caller.organisation)).find(({ country }) => (country ?? null) === (terms.country ?? null));
-      await setFundingTerms(tx, caller.organisation, terms, at);
-      const detail = { country: terms.country ?? null, changes: changesBetween(before ?? {}, terms) };
+      const key = { authority: caller.organisation, country: terms.country ?? '' };
+      const funding = tx.getRepository(FundingTerms);
+      const before = await funding.findOneBy(key);
+      await funding.upsert({ ...terms, ...key, updatedAt: at }, ['authority', 'country']);
+      const detail = { country: terms.country ?? null, changes: changesBetween(before === null ? {} : viewOf(before), terms) };
       await recordAudit(tx, { action: 'funding.write', caller, subject: caller.organisation, detail }, at);
       return terms;
     });
   }
+}
+
+function viewOf({ country, payer, currency, most, months, paidWithinDays }: FundingTerms): FundingTermsDto {
+  return { ...(country === '' ? {} : { country }), payer, currency, most, months, paidWithinDays };
 }

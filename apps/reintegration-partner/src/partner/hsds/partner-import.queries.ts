@@ -1,43 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import type { DirectoryWrite, KnownDirectory } from './diff-partners.js';
 import type { ExchangedPartner } from './exchanged-partner.js';
-import type { ReadOrganizations } from './read-organizations.js';
-
-export interface StoredImport {
-  readonly importId: string;
-  readonly checksum: string;
-  readonly content: ReadOrganizations;
-  readonly previewedAt: Date;
-  readonly appliedAt: Date | null;
-}
-
-const COLUMNS = `partner_import_id AS "importId", checksum, content, previewed_at AS "previewedAt", applied_at AS "appliedAt"`;
-
-/** A preview nobody applied is forgotten after this long. */
-const PREVIEW_KEPT = '30 days';
-
-export async function insertImport(tx: Tx, stored: Omit<StoredImport, 'appliedAt'>, by: string): Promise<void> {
-  await tx.query(`DELETE FROM partner_import WHERE applied_at IS NULL AND previewed_at < $1::timestamptz - interval '${PREVIEW_KEPT}'`, [
-    stored.previewedAt,
-  ]);
-  await tx.query(
-    'INSERT INTO partner_import (partner_import_id, checksum, content, previewed_at, previewed_by) VALUES ($1, $2, $3, $4, $5)',
-    [stored.importId, stored.checksum, JSON.stringify(stored.content), stored.previewedAt, by],
-  );
-}
-
-/** `lock`: two applications of one import follow each other. */
-export async function readImport(tx: Tx, importId: string, lock = false): Promise<StoredImport | undefined> {
-  const rows = await tx.query<StoredImport[]>(
-    `SELECT ${COLUMNS} FROM partner_import WHERE partner_import_id = $1${lock ? ' FOR UPDATE' : ''}`,
-    [importId],
-  );
-  return rows[0];
-}
-
-export async function markApplied(tx: Tx, importId: string, by: string, at: Date): Promise<void> {
-  await tx.query('UPDATE partner_import SET applied_at = $2, applied_by = $3 WHERE partner_import_id = $1', [importId, at, by]);
-}
 
 /** What the directory holds of everything these partners name; `lock`: as it stays until the commit. */
 export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today: string, lock = false): Promise<KnownDirectory> {

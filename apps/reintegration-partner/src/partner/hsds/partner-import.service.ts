@@ -1,28 +1,31 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { dayOf } from '@safeguard/contracts';
+import { DAY_MS, dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
+import { IsNull, LessThan } from 'typeorm';
 import { followPlaces } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
 import { readHsdsFile } from './hsds-file.loader.js';
 import { writePackage } from './hsds-package.loader.js';
 import type { Differences } from './diff-partners.js';
 import { HSDS } from './exchanged-partner.js';
-import { exchangedPartners, insertImport, markApplied, readImport, readKnown, writeDirectory } from './partner-import.queries.js';
-import type { StoredImport } from './partner-import.queries.js';
+import { exchangedPartners, readKnown, writeDirectory } from './partner-import.queries.js';
 import { MOST_ORGANIZATIONS } from './read-organizations.js';
 import { writeOrganization } from './write-organization.js';
 import { DoubtService } from '../../support-request/doubt.service.js';
+import { PartnerImport } from './partner-import.entity.js';
 
 const EXPORT_PAGE = 100;
+/** A preview that nobody applied is deleted after this long. */
+const PREVIEW_KEPT_MS = 30 * DAY_MS;
 
 const idsOf = (services: readonly { readonly serviceId: string }[]): string[] => services.map(({ serviceId }) => serviceId);
 
 export interface ImportPreview {
-  readonly stored: StoredImport;
+  readonly stored: PartnerImport;
   readonly differences: Differences;
 }
 
@@ -46,23 +49,37 @@ export class PartnerImportService {
   private async previewInTurn(caller: Caller, file: AsyncIterable<Uint8Array>): Promise<ImportPreview> {
     const { content, checksum } = await readUpload(file);
     return this.transactions.run(caller, async (tx) => {
-      const stored = { importId: newId(), checksum, content, previewedAt: this.clock.now(), appliedAt: null };
-      await insertImport(tx, stored, caller.userId);
+      const at = this.clock.now();
+      const stored = {
+        importId: newId(),
+        checksum,
+        content,
+        previewedAt: at,
+        previewedBy: caller.userId,
+        appliedAt: null,
+        appliedBy: null,
+      };
+      const imports = tx.getRepository(PartnerImport);
+      await imports.delete({ appliedAt: IsNull(), previewedAt: LessThan(new Date(at.getTime() - PREVIEW_KEPT_MS)) });
+      await imports.insert(stored);
       const detail = { checksum, organisations: content.partners.length, refused: content.refused.length };
-      await recordAudit(tx, { action: 'partner.preview', caller, subject: stored.importId, detail }, stored.previewedAt);
+      await recordAudit(tx, { action: 'partner.preview', caller, subject: stored.importId, detail }, at);
       return this.compared(tx, stored);
     });
   }
 
   read(caller: Caller, importId: string): Promise<ImportPreview> {
-    return this.transactions.run(caller, async (tx) => this.compared(tx, found(await readImport(tx, importId))));
+    return this.transactions.run(caller, async (tx) =>
+      this.compared(tx, found(await tx.getRepository(PartnerImport).findOneBy({ importId }))),
+    );
   }
 
   /** Applies what was read, compared anew with the directory as it is now, in one commit. Again changes nothing. */
   apply(caller: Caller, importId: string): Promise<{ importId: string; created: number; changed: number }> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const stored = found(await readImport(tx, importId, true));
+      const imports = tx.getRepository(PartnerImport);
+      const stored = found(await imports.findOne({ where: { importId }, lock: { mode: 'pessimistic_write' } }));
       if (stored.appliedAt !== null) return { importId: stored.importId, created: 0, changed: 0 };
       const { partners, write } = await this.differences(tx, stored, true);
       const count = (kind: string): number => partners.filter((partner) => partner.kind === kind).length;
@@ -74,7 +91,7 @@ export class PartnerImportService {
         // A partner that closes a service itself takes nobody new; a file may mean that the house is gone.
         await this.doubts.askHolders(tx, idsOf(write.services.filter(({ isClosing }) => isClosing === true)), at);
       }
-      await markApplied(tx, stored.importId, caller.userId, at);
+      await imports.update({ importId }, { appliedAt: at, appliedBy: caller.userId });
       const detail = { checksum: stored.checksum, created: done.created, changed: done.changed };
       await recordAudit(tx, { action: 'partner.import', caller, subject: stored.importId, detail }, at);
       return done;
@@ -103,18 +120,18 @@ export class PartnerImportService {
     return writePackage(partners.map(writeOrganization));
   }
 
-  private async compared(tx: Tx, stored: StoredImport): Promise<ImportPreview> {
+  private async compared(tx: Tx, stored: PartnerImport): Promise<ImportPreview> {
     return { stored, differences: await this.differences(tx, stored, false) };
   }
 
-  private async differences(tx: Tx, { content }: StoredImport, lock: boolean): Promise<Differences> {
+  private async differences(tx: Tx, { content }: PartnerImport, lock: boolean): Promise<Differences> {
     const read = content.partners.map(({ partner }) => partner);
     return diffPartners(content.partners, await readKnown(tx, read, dayOf(this.clock.now()), lock));
   }
 }
 
 /** Neither the pieces nor the bytes are held while the content is stored. */
-async function readUpload(file: AsyncIterable<Uint8Array>): Promise<Pick<StoredImport, 'content' | 'checksum'>> {
+async function readUpload(file: AsyncIterable<Uint8Array>): Promise<Pick<PartnerImport, 'content' | 'checksum'>> {
   const chunks: Uint8Array[] = [];
   // The route holds the size within bounds.
   for await (const chunk of file) chunks.push(chunk);
@@ -122,7 +139,7 @@ async function readUpload(file: AsyncIterable<Uint8Array>): Promise<Pick<StoredI
   return { content: readHsdsFile(bytes), checksum: createHash('sha256').update(bytes).digest('hex') };
 }
 
-function found(stored: StoredImport | undefined): StoredImport {
-  if (stored === undefined) throw new Problem('not-found', 404, 'There is no such import.');
+function found(stored: PartnerImport | null): PartnerImport {
+  if (stored === null) throw new Problem('not-found', 404, 'There is no such import.');
   return stored;
 }

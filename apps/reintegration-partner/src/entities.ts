@@ -1,0 +1,6 @@
+import { Concern } from './follow-up/concern.entity.js';
+import { FundingTerms } from './funding/funding-terms.entity.js';
+import { PartnerImport } from './partner/hsds/partner-import.entity.js';
+
+/** Every entity of this service. `entities.spec.ts` compares them with the schema. */
+export const ENTITIES = [Concern, FundingTerms, PartnerImport];
