@@ -222,3 +222,11 @@ class Section {
     throw new CatalogueError(`${this.where} ${name} must be ${expected}`);
   }
 }
+
+/** What matching must know of a service of the catalogue. */
+export interface ServiceTerms {
+  /** Days from arrival for which the place is kept. */
+  readonly keptDays: number;
+  /** Units one reservation for these people takes. */
+  readonly units: number;
+}

@@ -1,7 +1,7 @@
 import { addDays } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
-import type { ServiceTerms } from '../matching/suitability.js';
+import type { ServiceTerms } from '../catalogue/service-catalogue.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { isClosed } from '../support-request/support-case.js';
 import type { CasePhase, ConfirmationRow, OfferRow } from '../support-request/support-case.js';

@@ -5,7 +5,7 @@ import type { Candidate } from './candidate.js';
 import { compareRanks, rankReasons } from './ranking.js';
 import type { RankReasons } from './ranking.js';
 import { candidateObstacles, serviceObstacle, wantedService } from './suitability.js';
-import type { ServiceTerms } from './suitability.js';
+import type { ServiceTerms } from '../catalogue/service-catalogue.js';
 
 /** The service whose holder leads the case (domain reference 8.2, Split). */
 export const LEAD_SERVICE: ServiceCode = 'SV-23';

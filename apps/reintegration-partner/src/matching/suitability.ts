@@ -4,15 +4,8 @@ import { leastFree, monthsOf } from '../capacity/free-days.js';
 import type { MonthPart } from '../capacity/free-days.js';
 import type { SupportNeed, Window } from '../need/support-need.js';
 import type { Admission, Candidate } from './candidate.js';
+import type { ServiceTerms } from '../catalogue/service-catalogue.js';
 import { partnerObstacles } from './partner-obstacles.js';
-
-/** What matching must know of a service of the catalogue. */
-export interface ServiceTerms {
-  /** Days from arrival for which the place is kept. */
-  readonly keptDays: number;
-  /** Units one reservation for these people takes. */
-  readonly units: number;
-}
 
 /** A service that is wanted for people who arrive on one of some days. */
 export interface WantedService {
