@@ -19,7 +19,7 @@ import { randomOf } from './generated-returns.mjs';
 
 const dist = (path) => import(new URL(`../../dist/${path}`, import.meta.url).href);
 const { matchPartners } = await dist('apps/reintegration-partner/src/matching/match-partners.js');
-const { PartnerDirectory } = await dist('apps/reintegration-partner/src/partner/partner-directory.service.js');
+const { PartnerDirectory } = await dist('apps/reintegration-partner/src/matching/partner-directory.service.js');
 const { CatalogueService } = await dist('apps/reintegration-partner/src/catalogue/catalogue.service.js');
 const { SERVICE_CODES } = await dist('libs/contracts/src/index.js');
 

@@ -1,6 +1,6 @@
 import { RabbitMqServer } from '@safeguard/messaging';
 import type { ServiceOptions } from '@safeguard/platform';
-import { PARTNER_FILE } from './partner/hsds/partner-import.controller.js';
+import { PARTNER_FILE } from './directory/partner/hsds/partner-import.controller.js';
 import type { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { ReintegrationPartnerModule } from './reintegration-partner.module.js';
 

@@ -10,7 +10,7 @@ import type { Ground, User } from '../../../libs/messaging/test/service-harness.
 import { SCHEMA } from '../src/database/index.js';
 import { ReintegrationPartnerConfig } from '../src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../src/reintegration-partner.service-options.js';
-import { DueWorker } from '../src/timer/due.worker.js';
+import { DueWorker } from '../src/maintenance/timer/due.worker.js';
 
 export const TODAY = '2027-03-01';
 export const WINDOW = { earliest: '2027-03-22', latest: '2027-03-24' };

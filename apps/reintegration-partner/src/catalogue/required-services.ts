@@ -2,7 +2,7 @@ import { foundAgainst } from '@safeguard/contracts';
 import type { EvidenceRecord, FactsOnRecord, ServiceCode } from '@safeguard/contracts';
 import { DatedEvidence, decide } from '@safeguard/rules';
 import type { Condition, EvidenceOnFile, Reading } from '@safeguard/rules';
-import type { NeededService } from '../need/support-need.js';
+import type { NeededService } from './need/support-need.js';
 import { EVIDENCE_PER_PERSON, EVIDENCE_RULES } from './service-catalogue.js';
 import type { ServiceCatalogue } from './service-catalogue.js';
 

@@ -3,7 +3,7 @@ import type { EvidenceKind, ServiceCode } from '@safeguard/contracts';
 import { compileCondition, declaredGates } from '@safeguard/rules';
 import type { Condition, EvidenceRules, RuleEnvironment } from '@safeguard/rules';
 import { isMap, LineCounter, parseDocument } from 'yaml';
-import type { Heads } from '../need/support-need.js';
+import type { Heads } from './need/support-need.js';
 
 /** The five of domain reference 8.1. */
 const GROUPS = ['shelter', 'medical', 'psycho-social', 'legal', 'economic'] as const;

@@ -1,5 +1,5 @@
 import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
-import type { FreeDays } from '../capacity/free-days.js';
+import type { FreeDays } from './free-days.js';
 
 /** Groups a service may say it cannot take. */
 export const EXCLUDABLE_GROUPS = ['families', 'disability'] as const;

@@ -1,15 +1,15 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { facts, person } from '../../test/harness.js';
 import fc from 'fast-check';
-import { monthsOf, withHeld } from '../capacity/free-days.js';
-import { needOf } from '../need/support-need.js';
-import type { SupportNeed } from '../need/support-need.js';
+import { monthsOf, withHeld } from './free-days.js';
+import { needOf } from '../catalogue/need/support-need.js';
+import type { SupportNeed } from '../catalogue/need/support-need.js';
 import { bestSet, compareSets } from './best-set.js';
 import type { Choice } from './best-set.js';
 import type { Candidate, OfferedService } from './candidate.js';
-import { promiseObstacles } from './lasting-obstacles.js';
+import { promiseObstacles } from './continued-eligibility.js';
 import { matchPartners } from './match-partners.js';
-import { partnerObstacles } from './partner-obstacles.js';
+import { partnerObstacles } from './partner-eligibility.js';
 
 const TODAY = '2027-03-01';
 const service = (overrides: Partial<OfferedService> = {}): OfferedService => ({

@@ -1,5 +1,5 @@
 import type { ServiceCode } from '@safeguard/contracts';
-import type { SupportNeed } from '../need/support-need.js';
+import type { SupportNeed } from '../catalogue/need/support-need.js';
 import { bestSet } from './best-set.js';
 import type { Candidate } from './candidate.js';
 import { compareRanks, rankReasons } from './ranking.js';

@@ -1,4 +1,4 @@
-import type { SupportNeed } from '../need/support-need.js';
+import type { SupportNeed } from '../catalogue/need/support-need.js';
 import type { Candidate } from './candidate.js';
 
 /** Without a record a partner ranks in the middle: neither favoured nor shut out. */

@@ -1,11 +1,11 @@
 import { addDays, regionContains } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { leastFree, monthsOf } from '../capacity/free-days.js';
-import type { MonthPart } from '../capacity/free-days.js';
-import type { SupportNeed, Window } from '../need/support-need.js';
+import { leastFree, monthsOf } from './free-days.js';
+import type { MonthPart } from './free-days.js';
+import type { SupportNeed, Window } from '../catalogue/need/support-need.js';
 import type { Admission, Candidate } from './candidate.js';
 import type { ServiceTerms } from '../catalogue/service-catalogue.js';
-import { partnerObstacles } from './partner-obstacles.js';
+import { partnerObstacles } from './partner-eligibility.js';
 
 /** A service that is wanted for people who arrive on one of some days. */
 export interface WantedService {

@@ -1,0 +1,162 @@
+import { Injectable } from '@nestjs/common';
+import { addDays, addDaysTo, dayOf, daysBetween, LetterDue, messageOf } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { afterCommit, changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { answersFor, attentionCleared, attentionRaised } from '../../support/support-request/support-messages.js';
+import type { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
+import {
+  lockService,
+  markCounted,
+  readDays,
+  readService,
+  setFree,
+  setFreeDays,
+  shiftFree,
+  takeCounted,
+  takeUncounted,
+} from './capacity.queries.js';
+import type { CountedService } from './capacity.queries.js';
+import { monthsOf } from '../../matching/free-days.js';
+import { DoubtService } from '../../support/support-request/reaffirmation.service.js';
+
+/** Days that are set at once. */
+const MOST_DAYS = 92;
+/** Places that nobody has touched for so long are asked for again. */
+const COUNTED_DAYS = 14;
+const DUE_BATCH = 100;
+
+const capacityKey = (partnerId: string): string => `AL-09:capacity:${partnerId}`;
+const notFound = (): Problem => new Problem('not-found', 404, 'This partner has no such service that you may see.');
+
+/** What a partner has free, as its coordinator counts it: places are used by others too, of whom this system knows nothing. */
+@Injectable()
+export class CapacityService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly directory: PartnerDirectory,
+    private readonly outbox: Outbox,
+    private readonly doubts: DoubtService,
+    private readonly clock: Clock,
+  ) {}
+
+  read(caller: Caller, partnerId: string, serviceId: string, query: DaysQueryDto): Promise<CapacityView> {
+    return this.transactions.run(caller, async (tx) => {
+      const service = await readService(tx, partnerId, serviceId);
+      if (service === undefined) throw notFound();
+      const from = query.from ?? dayOf(this.clock.now());
+      return this.view(tx, service, from, addDays(from, (query.days ?? 31) - 1));
+    });
+  }
+
+  /**
+   * Sets how many are free, from now on or for some days. What is held for people who are to come stays held.
+   * @param isOfToday today's number is all they were shown: then only the difference is carried on to later days
+   */
+  setFree(
+    caller: Caller,
+    partnerId: string,
+    serviceId: string,
+    dto: FreePlacesDto,
+    { isOfToday } = { isOfToday: false },
+  ): Promise<CapacityView> {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const today = dayOf(at);
+      const service = await lockService(tx, partnerId, serviceId);
+      if (service === undefined || !keeps(caller, service)) throw notFound();
+      const { from, to = from, free } = dto;
+      checkSpan(dto, today);
+      const days = [from ?? today, to ?? addDays(today, 30)] as const;
+      const before = await this.view(tx, service, ...days);
+      // Places that were promised since the number was shown would be free a second time.
+      if (typeof dto.seen === 'number' && dto.seen !== before.days[0]?.free)
+        throw new Problem('revision-changed', 412, 'The number changed since you read it.');
+      if (isOfToday) {
+        await this.doubts.askWhoIsShort(tx, service.serviceId, (before.days[0]?.free ?? free) - free, at);
+        await shiftFree(tx, service, free, today, at);
+      } else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at, caller.machine === true);
+      else await setFreeDays(tx, service.serviceId, free, monthsOf(from, to), at);
+      // Matching is to know at once, and those who found nobody are to be looked at again.
+      afterCommit(tx, () => {
+        this.directory.moved([{ serviceId: service.serviceId, units: -free }]);
+      });
+      const after = await this.view(tx, { ...service, ...(await readService(tx, partnerId, serviceId)) }, ...days);
+      const changes = changesBetween(freeByDay(before), freeByDay(after));
+      const detail = { serviceId: service.serviceId, free, from: from ?? null, to: to ?? null, changes };
+      await recordAudit(tx, { action: 'partner.count', caller, subject: partnerId, detail }, at);
+      return after;
+    });
+  }
+
+  /** "Everything is as it stands": one tap for a coordinator who was asked. */
+  counted(caller: Caller, partnerId: string): Promise<CountedView> {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const [partner] = await tx.query<{ organisation: string }[]>('SELECT organisation FROM partner WHERE partner_id = $1', [partnerId]);
+      if (partner === undefined || !keeps(caller, partner)) throw notFound();
+      await markCounted(tx, partnerId, at);
+      await recordAudit(tx, { action: 'partner.count', caller, subject: partnerId, detail: { unchanged: true } }, at);
+      return { countedAt: at };
+    });
+  }
+
+  /** Asks partners again whose places nobody has touched for 14 days, in the application and by letter. Returns how many of them. */
+  askAgain(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      const before = addDaysTo(at, -COUNTED_DAYS);
+      const counted = await takeCounted(tx, before, DUE_BATCH);
+      const asked = await takeUncounted(tx, before, at, DUE_BATCH);
+      await this.outbox.add(tx, [
+        ...counted.map(({ partnerId }) => attentionCleared(capacityKey(partnerId), at)),
+        ...asked.map(({ partnerId, organisation, byLiaison }) =>
+          attentionRaised(
+            {
+              code: 'AL-09',
+              severity: 'info',
+              dedupeKey: capacityKey(partnerId),
+              caseRef: null,
+              country: null,
+              audience: answersFor({ organisation, byLiaison }),
+              reasons: ['capacity', 'reminder'],
+            },
+            at,
+          ),
+        ),
+        ...asked.flatMap(({ letterId }) => (letterId === null ? [] : [messageOf(LetterDue, { letterId })])),
+      ]);
+      return counted.length + asked.length;
+    });
+  }
+
+  private async view(tx: Tx, service: CountedService, from: string, to: string): Promise<CapacityView> {
+    const { serviceId, places, countedAt } = service;
+    return { serviceId, places, countedAt, days: await readDays(tx, service, from, to) };
+  }
+}
+
+const freeByDay = ({ days }: CapacityView): Readonly<Record<string, number>> =>
+  Object.fromEntries(days.map(({ day, free }) => [day, free]));
+
+function checkSpan({ from, to }: FreePlacesDto, today: string): void {
+  const refuse = (pointer: string, rule: string, detail: string): never => {
+    throw new FieldProblems([{ pointer, rule, detail }]);
+  };
+  if (from === undefined) {
+    if (to !== undefined) refuse('#/from', 'first-day', 'names the first of the days');
+    return;
+  }
+  const last = to ?? from;
+  if (from < today) refuse('#/from', 'not-past', 'must not lie in the past');
+  if (last < from) refuse('#/to', 'after-from', 'must not lie before from');
+  if (daysBetween(from, last) >= MOST_DAYS) refuse('#/to', 'most-days', `at most ${String(MOST_DAYS)} days at once`);
+}
+
+/** The operator counts for anybody, a coordinator for its own organisation. */
+function keeps(caller: Caller, { organisation }: { readonly organisation: string }): boolean {
+  return caller.organisation === organisation || caller.roles.includes('operator');
+}

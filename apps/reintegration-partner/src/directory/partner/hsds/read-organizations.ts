@@ -1,0 +1,202 @@
+import { countryOfRegion, FACTS, isCountryCode, isMailAddress, isRegionCode, SERVICES } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
+import { EXCLUDABLE_GROUPS } from '../../../matching/candidate.js';
+import { HSDS } from './exchanged-partner.js';
+import type { ExchangedPartner, ExchangedPlace, ExchangedService } from './exchanged-partner.js';
+import { Fields } from './fields.js';
+import type { DocumentProblem } from './fields.js';
+import { checkLimit } from './import-limits.js';
+
+export const MOST_ORGANIZATIONS = 10_000;
+const MOST_PLACES = 100;
+const MOST_CAPACITY = 10_000_000;
+const LANGUAGE = /^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/;
+const PHONE = /^\+?[0-9 ()/-]{4,30}$/;
+const ORGANISATION = /^[a-z0-9][a-z0-9-]{0,62}$/;
+
+export interface ReadOrganizations {
+  readonly partners: readonly { readonly pointer: string; readonly partner: ExchangedPartner }[];
+  /** Why an organisation is not taken. */
+  readonly refused: readonly DocumentProblem[];
+  /** What of an organisation that is taken has no place in this directory. */
+  readonly leftOut: readonly DocumentProblem[];
+}
+
+/** Reads organisations of HSDS 3.0: one, a list, or a page with `contents`. Nothing that breaks a rule is taken in part. */
+export function readOrganizations(document: unknown): ReadOrganizations {
+  const refused: DocumentProblem[] = [];
+  const leftOut: DocumentProblem[] = [];
+  const contents = (document as { contents?: unknown } | null | undefined)?.contents;
+  const [items, at] = Array.isArray(document) ? [document, '#'] : Array.isArray(contents) ? [contents, '#/contents'] : [[document], null];
+  if (items.length > MOST_ORGANIZATIONS) {
+    const detail = `must hold at most ${String(MOST_ORGANIZATIONS)} organisations`;
+    return { partners: [], refused: [{ pointer: at ?? '#', rule: 'size', detail }], leftOut };
+  }
+  const seen = new Set<string>();
+  let regions = 0;
+  const partners = (items as unknown[]).flatMap((item, index) => {
+    const problems: DocumentProblem[] = [];
+    const left: DocumentProblem[] = [];
+    const organization = new Fields(item, at === null ? '#' : `${at}/${String(index)}`, problems);
+    const partner = readOrganization(organization, left);
+    for (const id of [
+      partner.partnerId,
+      ...partner.places.map((place) => place.placeId),
+      ...partner.services.map((each) => each.serviceId),
+    ]) {
+      if (seen.has(id) && id !== '') organization.refuse('', 'unique', `holds ${id}, which stands in the document twice`);
+      seen.add(id);
+    }
+    for (const place of partner.places) checkLimit('regions of places', (regions += place.regions.length));
+    checkLimit('entries that break a rule or are left out', refused.length + leftOut.length + problems.length + left.length);
+    // Not spread: so many arguments overflow the stack.
+    for (const problem of problems) refused.push(problem);
+    if (problems.length > 0) return [];
+    leftOut.push(...left);
+    return [{ pointer: organization.pointer, partner }];
+  });
+  return { partners, refused, leftOut };
+}
+
+function readOrganization(organization: Fields, leftOut: DocumentProblem[]): ExchangedPartner {
+  const partnerId = organization.id();
+  const name = organization.text('name', 160);
+  if (name === '') organization.refuse('name', 'required', 'must be there');
+  const own = organization.list('organization_identifiers').find((each) => each.text('identifier_scheme', 200) === HSDS.scheme);
+  const organisation = own?.text('identifier', 200) ?? organisationOf(name, partnerId);
+  if (!ORGANISATION.test(organisation)) organization.refuse('organization_identifiers', 'organisation', 'must be an organisation id');
+  const locations = organization.list('locations', MOST_PLACES);
+  const places = locations.flatMap((location) => readPlace(location, leftOut) ?? []);
+  const services = organization.list('services');
+  return {
+    partnerId,
+    organisation,
+    hasAccount: own?.text('identifier_type', 200) === 'organisation with accounts',
+    name,
+    contactEmail: emailOf(organization),
+    contactPhone: phoneOf(organization),
+    languages: languagesOf([...locations, ...services]),
+    places,
+    services: onceEach(
+      organization,
+      services.flatMap((service) => readService(service, locations, places, leftOut)),
+    ),
+  };
+}
+
+/** Foreign directories know no organisation ids of ours: one is made of the name, and of the id so that it is taken by nobody else. */
+function organisationOf(name: string, partnerId: string): string {
+  const words = name.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, ''); // prettier-ignore
+  return `${words.slice(0, 40)}-${partnerId.slice(0, 8)}`.replace(/^-/, '');
+}
+
+/** Several addresses in one text are common, also behind a name or `mailto:`: the first that is one counts. */
+const emailOf = (organization: Fields): string | null => organization.text('email', 400).split(/[\s,;:<>]+/).find(isMailAddress) ?? null; // prettier-ignore
+
+function phoneOf(organization: Fields): string | null {
+  const numbers = organization.list('phones').map((phone) => phone.text('number', 200).replaceAll('"', '').trim());
+  return numbers.find((number) => PHONE.test(number)) ?? null;
+}
+
+function languagesOf(speaking: readonly Fields[]): string[] {
+  const codes = speaking.flatMap((each) => each.list('languages').map((language) => language.text('code', 100)));
+  return [...new Set(codes.filter((code) => LANGUAGE.test(code)))].sort().slice(0, 50);
+}
+
+/** Addresses are read for country and region only, and not kept: where a shelter is concerns nobody (domain reference 10). */
+function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace | null {
+  const placeId = location.id();
+  const label = location
+    .text('name', 1_000)
+    .slice(0, 80)
+    .replace(/\p{Cs}$/u, ''); // half a character cannot be stored
+  const areas = areasOf(location);
+  const countries = new Set(areas.map((area) => (isRegionCode(area) ? countryOfRegion(area) : area)));
+  const [country] = countries;
+  if (country === undefined || countries.size > 1) {
+    const detail = 'no ISO 3166-2 region or country that it serves is named: add the place by hand';
+    leftOut.push({ pointer: location.pointer, rule: 'region', detail });
+    return null;
+  }
+  // A return to Kosovo names no region, so a place that serves only some would be offered none.
+  const regions = areas.filter((area) => isRegionCode(area) && area.startsWith(country)).sort();
+  return { placeId, country, regions, label: label === '' ? country : label };
+}
+
+function areasOf(location: Fields): string[] {
+  const scheme = location.text('external_identifier_type', 200);
+  const named = location.text('external_identifier', 4_000);
+  if (scheme === HSDS.countryScheme && isCountryCode(named)) return [named];
+  if (scheme === HSDS.regionScheme) {
+    const regions = [...new Set(named.split(' '))];
+    if (regions.every(isRegionCode)) return regions;
+    location.refuse('external_identifier', 'region', 'must be ISO 3166-2 codes');
+  }
+  // An address says where somebody sits; its region is the least that is served from there.
+  return location.list('addresses').flatMap((address) => {
+    const state = address.text('state_province', 200);
+    return [state, `${address.text('country', 200)}-${state}`].find(isRegionCode) ?? [];
+  });
+}
+
+/** Never guessed: beds at the wrong place would be judged by the premises of another house, far from a place of risk. */
+function placeOf(service: Fields, locations: readonly Fields[], places: readonly ExchangedPlace[]): ExchangedPlace | undefined {
+  const links = service.list('service_at_locations');
+  const at = new Set(links.map((link) => link.record('location')?.id() ?? link.text('location_id', 200).toLowerCase()));
+  if (at.size === 0 && locations.length === 1) return places[0];
+  return at.size === 1 ? places.find(({ placeId }) => at.has(placeId)) : undefined;
+}
+
+function readService(
+  service: Fields,
+  locations: readonly Fields[],
+  places: readonly ExchangedPlace[],
+  leftOut: DocumentProblem[],
+): ExchangedService[] {
+  const terms = service.list('attributes').flatMap((attribute) => {
+    const term = attribute.record('taxonomy_term');
+    return term?.text('taxonomy', 200) === HSDS.scheme
+      ? [{ attribute, code: term.text('code', 200), value: attribute.text('value', 200) }]
+      : [];
+  });
+  const declared = terms.filter(({ code }) => Object.hasOwn(SERVICES, code));
+  const [only] = declared;
+  if (only === undefined) {
+    leftOut.push({ pointer: service.pointer, rule: 'service', detail: 'names no service of this directory: add it by hand if it is one' });
+    return [];
+  }
+  if (declared.length > 1) service.refuse('attributes', 'service', 'must name one service');
+  const capacity = /^\d{1,8}$/.test(only.value) ? Number(only.value) : MOST_CAPACITY + 1;
+  if (capacity > MOST_CAPACITY) only.attribute.refuse('value', 'capacity', `must be a whole number up to ${String(MOST_CAPACITY)}`);
+  const valuesOf = (name: string, allowed: readonly string[]): string[] => {
+    const values = terms.filter(({ code }) => code === name);
+    for (const { attribute, value } of values) {
+      if (!allowed.includes(value)) attribute.refuse('value', name, `must be one of ${allowed.join(', ')}`);
+    }
+    return [...new Set(values.map(({ value }) => value))].sort();
+  };
+  const place = placeOf(service, locations, places);
+  if (place === undefined) {
+    leftOut.push({ pointer: service.pointer, rule: 'location', detail: 'does not name exactly one place that is taken in' });
+    return [];
+  }
+  return [
+    {
+      serviceId: service.id(),
+      placeId: place.placeId,
+      code: only.code as ServiceCode,
+      places: capacity,
+      genders: valuesOf(HSDS.gender, FACTS.gender.values),
+      mixed: valuesOf(HSDS.mixed, ['yes']).length > 0,
+      excludes: valuesOf(HSDS.excludes, EXCLUDABLE_GROUPS),
+      active: ['', 'active'].includes(service.text('status', 200)),
+    },
+  ];
+}
+
+function onceEach(organization: Fields, services: readonly ExchangedService[]): readonly ExchangedService[] {
+  const keys = services.map(({ placeId, code }) => `${placeId} ${code}`);
+  const twice = services.find((_, index) => keys.indexOf(keys[index] ?? '') !== index);
+  if (twice !== undefined) organization.refuse('services', 'unique', `must name ${twice.code} once for a place`);
+  return services;
+}

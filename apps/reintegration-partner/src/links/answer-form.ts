@@ -1,0 +1,53 @@
+import { DECLINE_REASONS, isDay, SERVICE_CODES } from '@safeguard/contracts';
+import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
+import { ALARMING } from '../support/arrival/arrival-condition.js';
+import type { Alarming } from '../support/arrival/arrival-condition.js';
+import { QUESTIONS } from '../support/thread/note.js';
+import type { Question } from '../support/thread/note.js';
+
+export type LinkAnswer =
+  /** null: everything that was asked for. */
+  | { readonly act: 'confirm'; readonly services: readonly ServiceCode[] | null }
+  | { readonly act: 'decline' | 'withdraw'; readonly reason: DeclineReason }
+  | { readonly act: 'reaffirm' }
+  | { readonly act: 'arrived'; readonly condition: Alarming }
+  | { readonly act: 'counter-offer'; readonly coversFrom: string; readonly coversTo: string; readonly persons: number }
+  | { readonly act: 'question'; readonly question: Question };
+
+const oneOf = <T extends string>(values: readonly T[], value: string | null): T | null => values.find((each) => each === value) ?? null;
+
+/** What the form on the page says; null when something is missing, is said twice, or makes no sense. */
+export function readAnswer(form: URLSearchParams): LinkAnswer | null {
+  if ([...form.keys()].some((name) => name !== 'service' && form.getAll(name).length > 1)) return null;
+  switch (form.get('act')) {
+    case 'confirm':
+      return { act: 'confirm', services: null };
+    case 'part': {
+      const services = SERVICE_CODES.filter((code) => form.getAll('service').includes(code));
+      return services.length === 0 ? null : { act: 'confirm', services };
+    }
+    case 'reaffirm':
+      return { act: 'reaffirm' };
+    case 'arrived': {
+      const condition = oneOf(ALARMING, form.get('condition'));
+      return condition === null ? null : { act: 'arrived', condition };
+    }
+    case 'decline':
+    case 'withdraw': {
+      const reason = oneOf(DECLINE_REASONS, form.get('reason'));
+      return reason === null ? null : { act: form.get('act') === 'decline' ? 'decline' : 'withdraw', reason };
+    }
+    case 'question': {
+      const question = oneOf(QUESTIONS, form.get('question'));
+      return question === null ? null : { act: 'question', question };
+    }
+    case 'counter-offer': {
+      const [coversFrom, coversTo, persons] = [form.get('from') ?? '', form.get('to') ?? '', Number(form.get('persons') ?? '')];
+      const makesSense =
+        isDay(coversFrom) && isDay(coversTo) && coversFrom <= coversTo && Number.isInteger(persons) && persons > 0 && persons <= 100;
+      return makesSense ? { act: 'counter-offer', coversFrom, coversTo, persons } : null;
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,62 @@
+import { directionOf, html, mailed } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
+import type { LetterKind } from '../support/support-request/support-case.js';
+import { meets } from '../support/support-request/offer-view.js';
+import type { PartnerView } from '../support/support-request/offer-view.js';
+import { TEXTS } from './all-texts.js';
+import type { Journey } from './journey.js';
+import { countryName, dayText, doubtText, filled } from './wording.js';
+
+/** First strong isolate … pop: a number or address stays in one piece whatever direction the sentence around it has. */
+const isolated = (text: string): string => `\u2068${text}\u2069`;
+
+/**
+ * What a partner's contact reads in its mailbox: that it is asked, by when, and where the rest stands. A mail passes many hands, so
+ * of the person it says the country only; the rest is behind the link.
+ */
+export function letterText(
+  { kind, journey }: { readonly kind: LetterKind; readonly journey: Journey },
+  view: PartnerView,
+  language: Language,
+  token: string,
+): { readonly subject: string; readonly text: string; readonly html: string } {
+  const said = TEXTS[language];
+  const country = countryName(view.country, language);
+  const asked = filled(said.asked, { country });
+  const first = {
+    offer: [asked],
+    reminder: [said.reminder, asked],
+    answer: [said.news, asked],
+    kept: [
+      ...(journey.state === 'called-off' ? [said.calledOff] : []),
+      ...(view.confirmation?.state === 'moved' ? [said.moved] : []),
+      filled(meets(view) ? said.onTheWay : journey.state === 'left' ? said.hasLeft : said.promised, { country }),
+      ...(view.confirmation?.doubt?.seen !== undefined ? [doubtText(said, journey)] : []),
+    ],
+  }[kind];
+  const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
+  const lines = [[said.number, view.number] as const].concat(kind === 'kept' ? [] : [[said.answerBy, dayText(view.answerBy, language)]]);
+  const link = `{application}/api/answers/${token}`;
+  const text = [
+    ...first,
+    '',
+    ...lines.map(([label, value]) => `${label}: ${plain(value)}`),
+    '',
+    `${said.open}:`,
+    link,
+    '',
+    said.secret,
+    '',
+  ];
+  const content = html`${first.map((sentence) => html`<p>${sentence}</p>`)}
+    <dl>
+      ${lines.map(
+        ([label, value]) =>
+          html`<dt>${label}</dt>
+            <dd><bdi>${value}</bdi></dd>`,
+      )}
+    </dl>
+    <p><a href="${link}">${said.open}</a></p>
+    <p>${said.secret}</p>`;
+  return { subject: `[safeguard] ${view.number}`, text: text.join('\n'), html: mailed({ language, title: view.number }, content) };
+}

@@ -1,0 +1,140 @@
+import { messageOf, ReturnRevised } from '@safeguard/contracts';
+import { newId } from '@safeguard/platform';
+import { COORDINATOR, facts, PartnerHarness } from '../../../test/harness.js';
+import { QualityService } from './quality.service.js';
+
+let service: PartnerHarness;
+beforeAll(async () => {
+  service = await PartnerHarness.start();
+});
+afterAll(() => service.stop());
+beforeEach(() => service.emptyDirectory());
+
+/** People whom a partner met in January: so many in time, so many late; each with one follow-up, reported in time, safe or not. */
+async function outcomes(partnerId: string, country: string, inTime: number, late: number, adverse: number): Promise<void> {
+  const total = inTime + late;
+  const cases = Array.from({ length: total }, (_, index) => ({
+    caseRef: newId(),
+    followUpId: newId(),
+    warned: index < inTime ? 0 : 1,
+    adverse: index < adverse,
+  }));
+  const r = `jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "followUpId" uuid, warned integer, adverse boolean)`;
+  await service.db.query(`INSERT INTO support_case (case_ref, authority) SELECT "caseRef", 'authority-north' FROM ${r}`, [
+    JSON.stringify(cases),
+  ]);
+  await service.db.query(
+    `INSERT INTO arrival (case_ref, authority, country, partner_id, organisation, departed_at, outside, more_follow_ups, monitoring_declined,
+       state, warned, condition, arrived_at)
+     SELECT "caseRef", 'authority-north', $2, $3, 'ngo-harbour', '2027-01-05T09:00Z', false, false, false, 'confirmed', warned, 'safe',
+       '2027-01-05T12:00Z' FROM ${r}`,
+    [JSON.stringify(cases), country, partnerId],
+  );
+  await service.db.query(
+    `INSERT INTO follow_up (follow_up_id, case_ref, authority, country, partner_id, organisation, by_liaison, position, month, due_at,
+       overdue_at, state, report, adverse, not_reached, reported_at)
+     SELECT "followUpId", "caseRef", 'authority-north', $2, $3, 'ngo-harbour', false, 1, 1, '2027-02-05T12:00Z', '2027-02-15T12:00Z',
+       'recorded', '{"services": [{"service": "SV-05", "delivered": "partly"}]}'::jsonb
+         || jsonb_build_object('safety', CASE WHEN adverse THEN 'harmed' ELSE 'safe' END), adverse, false, '2027-02-06T12:00Z' FROM ${r}`,
+    [JSON.stringify(cases), country, partnerId],
+  );
+}
+
+const quarter = (name: string) => service.call('mona.monitor', 'get', `/api/statistics/reintegration-partner?quarter=${name}`);
+
+test('destinations are counted by quarters that are over, and nobody can be found in them', async () => {
+  service.clock.set('2027-04-02T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour');
+  await outcomes(partnerId, 'MD', 24, 6, 3);
+  await outcomes(partnerId, 'AL', 2, 1, 1);
+  const { body } = await quarter('2027-Q1');
+  const nothing = { total: 0, count: 0, rate: null };
+  const hidden = { total: null, count: null, rate: null };
+  expect(body).toEqual({
+    quarter: '2027-Q1',
+    items: [
+      { country: 'AL', served: nothing, metInTime: hidden, followedInTime: hidden, adverse: hidden },
+      {
+        country: 'MD',
+        served: nothing,
+        metInTime: { total: 30, count: 24, rate: 0.8 },
+        followedInTime: { total: 30, count: 30, rate: 1 },
+        adverse: { total: 30, count: null, rate: null },
+      },
+    ],
+  });
+  // A late report moves nothing: the difference of two answers would be one person.
+  await outcomes(partnerId, 'MD', 1, 0, 1);
+  expect((await quarter('2027-Q1')).body).toEqual(body);
+  expect((await quarter('2027-Q2')).body.errors).toMatchObject([{ pointer: '?quarter', rule: 'is-over' }]);
+  expect((await quarter('2027')).status).toBe(422);
+  expect((await service.call(COORDINATOR, 'get', '/api/statistics/reintegration-partner?quarter=2027-Q1')).status).toBe(403);
+});
+
+test('two people who were visited often are not told of, and harm counts whoever told of it', async () => {
+  service.clock.set('2027-05-01T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour');
+  // Of messages that come together only the newest is read.
+  for (let each = 0; each < 5; each += 1) await service.requested(messageOf(ReturnRevised, { ...facts(), revision: 2 }));
+  await outcomes(partnerId, 'UA', 2, 0, 2);
+  await outcomes(partnerId, 'RO', 12, 0, 2);
+  await outcomes(partnerId, 'NG', 12, 0, 6);
+  await service.db.query(`UPDATE follow_up SET overdue_at = '2027-05-15T12:00Z' WHERE country IN ('UA', 'RO', 'NG')`);
+  await service.db.query(
+    `INSERT INTO follow_up (follow_up_id, case_ref, authority, country, by_liaison, position, month, due_at, overdue_at, state, report, adverse,
+       not_reached, reported_at)
+     SELECT gen_random_uuid(), case_ref, authority, country, false, more, 0, due_at, overdue_at, state, report, adverse, false, reported_at
+     FROM follow_up, generate_series(2, 3) more WHERE country IN ('UA', 'RO')`,
+  );
+  await service.db.query(
+    `UPDATE follow_up SET not_reached = true, report = '{"safety": "unknown", "retrafficking": "confirmed"}' WHERE country = 'NG' AND adverse`,
+  );
+  service.clock.set('2027-07-02T09:00:00.000Z');
+  const hidden = { total: null, count: null, rate: null };
+  expect((await quarter('2027-Q2')).body.items).toMatchObject([
+    { country: 'MD', served: { total: 5 } },
+    { country: 'NG', adverse: { total: 12, count: 6 } },
+    { country: 'RO', followedInTime: { total: 36, count: 36 }, adverse: { total: 36, count: null, rate: null } },
+    { country: 'UA', followedInTime: hidden, adverse: hidden },
+  ]);
+});
+
+test('harm that is told between visits counts, and that nobody knows does not', async () => {
+  service.clock.set('2027-10-02T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour');
+  await outcomes(partnerId, 'MD', 20, 0, 14);
+  await service.db.query(
+    `UPDATE follow_up SET overdue_at = '2027-08-15T12:00Z';
+     UPDATE follow_up SET report = '{"safety": "safe", "retrafficking": "unknown"}' WHERE adverse;
+     INSERT INTO concern (concern_id, case_ref, safety, retrafficking, recorded_by, recorded_at)
+     SELECT gen_random_uuid(), case_ref, CASE WHEN adverse THEN 'unknown' ELSE 'harmed' END, 'unknown', 'casper', '2027-07-20T12:00Z'
+     FROM follow_up, generate_series(1, 2)`,
+  );
+  expect((await quarter('2027-Q3')).body.items).toMatchObject([{ adverse: { total: 20, count: 6 } }]);
+});
+
+test('a case whose country is named later counts once, in the quarter in which it was', async () => {
+  service.clock.set('2027-12-20T09:00:00.000Z');
+  const cases = Array.from({ length: 5 }, () => facts({ destinationCountry: null, destinationRegion: null }));
+  await Promise.all(cases.map((message) => service.requested(message)));
+  service.clock.set('2028-01-10T09:00:00.000Z');
+  for (const revision of [2, 3])
+    await Promise.all(cases.map(({ caseRef }) => service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision }))));
+  service.clock.set('2028-04-02T09:00:00.000Z');
+  expect((await quarter('2027-Q4')).body.items).toEqual([]);
+  expect((await quarter('2028-Q1')).body.items).toMatchObject([{ country: 'MD', served: { total: 5 } }]);
+});
+
+test('promises kept move a partner in the ranking, once there are enough of them', async () => {
+  service.clock.set('2027-04-02T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour', { partner: { outcomeScore: 0.5 } });
+  const score = async () => (await service.rows<{ score: number }>('SELECT outcome_score AS score FROM partner'))[0]!.score;
+  await outcomes(partnerId, 'MD', 5, 0, 0);
+  await service.app.get(QualityService).follow();
+  expect(await score()).toBe(0.5);
+  await outcomes(partnerId, 'MD', 5, 10, 15);
+  await service.app.get(QualityService).follow();
+  // 10 of 20 met in time, 20 of 20 followed up in time, every service delivered in part. That people were not safe counts for nothing.
+  expect(await score()).toBe(0.67);
+  await service.requested(facts());
+});

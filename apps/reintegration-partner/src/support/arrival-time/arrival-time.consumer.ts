@@ -1,0 +1,19 @@
+import { Controller } from '@nestjs/common';
+import { EventPattern, Payload } from '@nestjs/microservices';
+import { ReturnHourChanged } from '@safeguard/contracts';
+import { Inbox } from '@safeguard/messaging';
+import type { Received } from '@safeguard/messaging';
+import { ArrivalHourService } from './arrival-time.service.js';
+
+@Controller()
+export class ArrivalHourConsumer {
+  constructor(
+    private readonly inbox: Inbox,
+    private readonly hours: ArrivalHourService,
+  ) {}
+
+  @EventPattern<string>(ReturnHourChanged.type)
+  async onChanged(@Payload() batch: Received<ReturnHourChanged>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.hours.ask(tx, fresh));
+  }
+}

@@ -1,0 +1,113 @@
+import type { ConfirmationRow, OfferRow } from '../support-request/support-case.js';
+import type { Reserved } from './reserve.js';
+import type { Desk, Taken } from './take-answer.js';
+import type { Answer } from './confirmation-checks.js';
+
+/** A confirmation as it is stored. */
+export interface ConfirmationWrite {
+  readonly confirmationId: string;
+  readonly caseRef: string;
+  readonly requestId: string;
+  readonly revision: number;
+  readonly partnerId: string;
+  readonly organisation: string;
+  readonly byLiaison: boolean;
+  readonly placeId: string;
+  readonly siteId: string | null;
+  readonly services: Answer['services'];
+  readonly coversFrom: string;
+  readonly coversTo: string;
+  readonly country: string;
+  readonly region: string | null;
+  readonly persons: number;
+  readonly children: number;
+  readonly lead: boolean;
+  readonly state: 'standing' | 'awaiting-call-back';
+  readonly validUntil: string;
+  readonly reaffirmBy: string | null;
+  readonly dueAt: string;
+  readonly caseworker: string | null;
+  readonly alternate: string | null;
+  readonly conditions: readonly string[];
+  readonly recordedBy: string;
+  readonly recordedPerson: string | null;
+  readonly saidBy: string | null;
+  readonly numberCalled: string | null;
+  readonly channel: string;
+  readonly document: string | null;
+}
+
+export type ReservationWrite = Reserved & { readonly reservationId: string; readonly confirmationId: string; readonly caseRef: string };
+
+/** What the answer says besides services and days. */
+export interface AnswerDetails extends Answer {
+  readonly caseworker: string | null;
+  readonly alternate: string | null;
+  readonly conditions: readonly string[];
+  readonly onBehalf: {
+    readonly saidBy: string;
+    readonly channel: string;
+    readonly numberCalled: string | null;
+    readonly document: string | null;
+  } | null;
+}
+
+/** An answer given by phone or on paper counts after the call-back of a second person (domain reference 8.2). */
+export function confirmationOf(
+  answer: AnswerDetails,
+  offer: OfferRow & Pick<ConfirmationWrite, 'siteId'>,
+  desk: Desk,
+  taken: Taken,
+  by: { readonly userId: string; readonly person?: string | undefined; readonly channel: string; readonly confirmationId: string },
+): ConfirmationWrite {
+  const { country, region, heads } = desk.need;
+  const { onBehalf } = answer;
+  return {
+    confirmationId: by.confirmationId,
+    caseRef: desk.caseRef,
+    requestId: desk.requestId,
+    revision: desk.revision,
+    partnerId: offer.partnerId,
+    organisation: offer.organisation,
+    byLiaison: offer.byLiaison,
+    placeId: offer.placeId,
+    siteId: offer.siteId,
+    services: taken.services,
+    coversFrom: answer.coversFrom,
+    coversTo: answer.coversTo,
+    country: country ?? '',
+    region,
+    persons: heads.persons,
+    children: heads.children,
+    lead: taken.lead,
+    state: onBehalf === null ? 'standing' : 'awaiting-call-back',
+    validUntil: taken.validity.validUntil.toISOString(),
+    reaffirmBy: taken.validity.reaffirmBy?.toISOString() ?? null,
+    dueAt: taken.validity.dueAt.toISOString(),
+    caseworker: answer.caseworker,
+    alternate: answer.alternate,
+    conditions: answer.conditions,
+    recordedBy: by.userId,
+    recordedPerson: by.person ?? null,
+    saidBy: onBehalf?.saidBy ?? null,
+    numberCalled: onBehalf?.numberCalled ?? null,
+    channel: onBehalf?.channel ?? by.channel,
+    document: onBehalf?.document ?? null,
+  };
+}
+
+/** The same as the case sees it. */
+export function liveOf(write: ConfirmationWrite, adults: number, premises: readonly string[], at: Date): ConfirmationRow {
+  return {
+    ...write,
+    adults,
+    version: 1,
+    premises,
+    siteChanged: false,
+    inDoubt: false,
+    isShort: false,
+    affirmedAt: at.toISOString(),
+    acceptedArrivalAt: null,
+    othersConditions: null,
+  };
+}

@@ -1,0 +1,73 @@
+import type { ServiceCode } from '@safeguard/contracts';
+import type { SupportNeed } from '../../catalogue/need/support-need.js';
+import { weeksAround } from '../../catalogue/calendar/days.js';
+import type { Left } from './reserve.js';
+
+/** A yes, or a part of one, as a partner gives it. */
+export interface Answer {
+  readonly services: readonly ServiceCode[];
+  readonly coversFrom: string;
+  readonly coversTo: string;
+  /** Anything of domain reference 8.4; confirming without it declares that nothing of it applies. */
+  readonly conflictOfInterest: boolean;
+}
+
+export interface AnswerContext {
+  readonly closed: boolean;
+  readonly need: SupportNeed;
+  readonly today: string;
+  /** Services the partner was asked for. */
+  readonly offered: readonly ServiceCode[];
+  /** Services somebody has confirmed already. */
+  readonly taken: ReadonlySet<ServiceCode>;
+  /** Why the partner may not be offered anything today. */
+  readonly partnerObstacles: readonly string[];
+  /** null: it has enough places on the days that it names. */
+  readonly left: readonly Left[] | null;
+}
+
+/** A refusal of the domain: what the caller is told, never more than a partner may know at an offer (domain reference 8.5). */
+export interface Refusal {
+  readonly slug: string;
+  readonly status: 409;
+  readonly detail: string;
+  readonly members?: Readonly<Record<string, unknown>>;
+}
+
+/** The first reason why this answer cannot be taken; null = it can. */
+export function confirmationRefusal(answer: Answer, context: AnswerContext): Refusal | null {
+  const { need, today, offered, taken } = context;
+  if (context.closed) return { slug: 'request-closed', status: 409, detail: 'The return is not planned any more.' };
+  if (need.window === null || need.country === null || need.window.latest < today) {
+    return { slug: 'window-passed', status: 409, detail: 'The planned week is over or was taken back.' };
+  }
+  if (context.partnerObstacles.length > 0) {
+    const members = { reasons: context.partnerObstacles };
+    return { slug: 'partner-not-eligible', status: 409, detail: 'The registration of this partner does not allow it.', members };
+  }
+  if (answer.conflictOfInterest) {
+    return { slug: 'conflict-of-interest', status: 409, detail: 'With a conflict of interest decline instead.' };
+  }
+  const notOffered = answer.services.filter((code) => !offered.includes(code));
+  if (notOffered.length > 0) {
+    const members = { services: notOffered };
+    return { slug: 'not-offered', status: 409, detail: 'This partner was not asked for these services.', members };
+  }
+  if (answer.services.every((code) => taken.has(code))) {
+    return {
+      slug: 'already-covered',
+      status: 409,
+      detail: 'These services are confirmed already.',
+      members: { services: answer.services },
+    };
+  }
+  // Before the days: else a partner that says it is full could try days one by one, at no risk of a promise.
+  if (context.left !== null) {
+    return { slug: 'capacity-exhausted', status: 409, detail: 'The places are taken; see what is left.', members: { left: context.left } };
+  }
+  if (answer.coversFrom > need.window.earliest || answer.coversTo < need.window.latest) {
+    const members = { plannedWeeks: weeksAround(need.window) };
+    return { slug: 'window-not-covered', status: 409, detail: 'A confirmation covers the whole planned window.', members };
+  }
+  return null;
+}

@@ -1,0 +1,49 @@
+import { asSystem } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { NotYours, Problem } from '@safeguard/platform';
+import { isSameNeed } from '../../catalogue/need/support-need.js';
+import type { SupportCaseService } from '../support-request/support-case.service.js';
+import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
+import { answerableOffer } from './answer-access.js';
+import type { Answering } from './answer-access.js';
+import { caseOfRequests, claimOffer, isDoubtSeen } from './confirmation.queries.js';
+
+export interface Asked {
+  readonly each: SupportCase;
+  readonly offer: OfferRow;
+}
+
+export const neverAsked = (): NotYours => new NotYours('There is no such request that you were asked.');
+
+/** The case of a request under its lock; undefined when there is none. */
+export async function caseOfRequest(tx: Tx, cases: SupportCaseService, requestId: string): Promise<SupportCase | undefined> {
+  const id = requestId.toLowerCase();
+  const caseRef = (await asSystem(tx, () => caseOfRequests(tx, [id]))).get(id);
+  return caseRef === undefined ? undefined : (await cases.lock(tx, [caseRef])).get(caseRef);
+}
+
+/** The same with the offer that the caller may answer; `not-found` 404 without one. */
+export async function askedCase(tx: Tx, cases: SupportCaseService, requestId: string, who: Answering): Promise<Asked> {
+  const each = await caseOfRequest(tx, cases, requestId);
+  const offer = each === undefined ? null : answerableOffer(each.offers, who);
+  if (each === undefined || offer === null) throw neverAsked();
+  // The database shows a partner no offer that is over.
+  if (who.statesConflict !== true && !(await claimOffer(tx, offer.offerId))) throw neverAsked();
+  return { each, offer };
+}
+
+/** `request-superseded` 412 where the case needs something else now than this request of it said. */
+export async function refuseSuperseded(tx: Tx, cases: SupportCaseService, each: SupportCase, requestId: string): Promise<void> {
+  if (each.requestId === requestId.toLowerCase()) return;
+  const asked = await asSystem(tx, () => cases.needOf(tx, requestId));
+  if (asked !== null && isSameNeed(asked, each.need)) return;
+  throw new Problem('request-superseded', 412, 'A newer request takes its place.', { current: each.requestId });
+}
+
+/** `doubt-not-seen` 412 where a word about these promises of one partner would end a doubt of which it knows nothing. */
+export async function refuseUnseenDoubt(tx: Tx, each: SupportCase, promises: readonly ConfirmationRow[], seen?: string): Promise<void> {
+  const doubted = promises.find(({ inDoubt }) => inDoubt);
+  if (doubted === undefined || (await isDoubtSeen(tx, each.caseRef, doubted.partnerId, seen))) return;
+  const detail = 'The promise is in doubt. Read the request again, and answer with its `confirmation.doubt.seen`.';
+  throw new Problem('doubt-not-seen', 412, detail, { current: each.requestId });
+}

@@ -1,0 +1,58 @@
+import { loadCatalogue } from '../../catalogue/catalogue.loader.js';
+import { followUpPlan, reportableFrom } from './due-dates.js';
+import { contradiction, isAdverse } from './follow-up-findings.js';
+
+const { timers } = loadCatalogue();
+const days = (plan: ReturnType<typeof followUpPlan>) => plan.map((each) => [each.month, each.dueAt.toISOString().slice(0, 10)]);
+
+test('T-11: follow-ups after 1, 3, 6 and 12 months', () => {
+  expect(days(followUpPlan(new Date('2027-01-31T10:00:00Z'), false, timers))).toEqual([
+    [1, '2027-02-28'],
+    [3, '2027-04-30'],
+    [6, '2027-07-31'],
+    [12, '2028-01-31'],
+  ]);
+});
+
+test('T-11: seven days and two months besides for high, critical and children, in order of their dates', () => {
+  const plan = followUpPlan(new Date('2027-01-10T10:00:00Z'), true, timers);
+  expect(days(plan).slice(0, 4)).toEqual([
+    [0, '2027-01-17'],
+    [1, '2027-02-10'],
+    [0, '2027-03-10'],
+    [3, '2027-04-10'],
+  ]);
+  expect(plan.map((each) => each.position)).toEqual([1, 2, 3, 4, 5, 6]);
+});
+
+test('no visit is reported before the one before it was due', () => {
+  const plan = followUpPlan(new Date('2027-01-10T10:00:00Z'), true, timers);
+  const from = plan.map((each) => reportableFrom(each).toISOString().slice(0, 10));
+  expect(from).toEqual(['2027-01-14', '2027-01-31', '2027-03-07', '2027-03-11', '2027-06-08', '2027-12-09']);
+});
+
+test('T-12: overdue ten days after it was due', () => {
+  const [first] = followUpPlan(new Date('2027-01-10T10:00:00Z'), false, timers);
+  expect(first?.overdueAt.toISOString()).toBe('2027-02-20T10:00:00.000Z');
+});
+
+test.each([
+  [{ contact: 'call', safety: 'safe', retrafficking: 'none' }, false],
+  [{ contact: 'call', safety: 'unknown', retrafficking: 'none' }, true],
+  [{ contact: 'call', safety: 'threatened', retrafficking: 'none' }, true],
+  [{ contact: 'call', safety: 'safe', retrafficking: 'suspected' }, true],
+  [{ contact: 'call', safety: 'safe', retrafficking: 'unknown' }, true],
+  [{ contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' }, true],
+] as const)('8.6: %j is adverse: %s', (findings, expected) => {
+  expect(isAdverse(findings)).toBe(expected);
+});
+
+test('somebody nobody reached cannot be reported safe', () => {
+  expect(contradiction({ contact: 'not-reached', safety: 'safe', retrafficking: 'none' })).toMatch(/not-reached/);
+});
+
+test('somebody nobody reached has not wished the visits ended', () => {
+  const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' } as const;
+  expect(contradiction(silence)).toBeNull();
+  expect(contradiction({ ...silence, wish: 'stop' })).toMatch(/wish/);
+});

@@ -1,0 +1,14 @@
+import { addWorkingDays } from '@safeguard/contracts';
+import type { OrganisationCalendar } from '@safeguard/contracts';
+import type { ServiceCatalogue } from '../../catalogue/service-catalogue.js';
+
+export interface AnswerTimes {
+  readonly remindAt: Date;
+  readonly answerDueAt: Date;
+}
+
+/** T-04: until when a partner is to answer what it is asked now, and when it is reminded, in its own working days. */
+export function answerTimes(at: Date, { timers }: Pick<ServiceCatalogue, 'timers'>, calendar: OrganisationCalendar): AnswerTimes {
+  const { remindWorkingDays, answerWorkingDays } = timers.answer;
+  return { remindAt: addWorkingDays(at, remindWorkingDays, calendar), answerDueAt: addWorkingDays(at, answerWorkingDays, calendar) };
+}

@@ -1,0 +1,191 @@
+import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
+import type { FactsOnRecord } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId } from '@safeguard/platform';
+import { CatalogueService } from '../../catalogue/catalogue.service.js';
+import { lastingEvidenceOf } from '../../catalogue/required-services.js';
+import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
+import { BarredPartnerService } from '../partner-search/barred-partner.service.js';
+import { speaks } from '../../matching/suitability.js';
+import { needOf, withAgeAsProven, withChildrenAsBefore, withJourneyAsKnown } from '../../catalogue/need/support-need.js';
+import type { SupportNeed } from '../../catalogue/need/support-need.js';
+import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
+import type { Step } from './case-effects.js';
+import { MovedDatesService } from './moved-dates.service.js';
+import { newlyNeeded, servicesAbroad, VISITS } from './remaining-need.js';
+import { moveOffers } from './offer.queries.js';
+import { partnersAsked } from './plan-request.js';
+import type { ConfirmationRow, SupportCase } from './support-case.js';
+import { SupportCaseService } from './support-case.service.js';
+import { insertRequests, noteChoices, readCases, upsertCases } from './support-case.queries.js';
+import { supportRequested } from './support-messages.js';
+import { TracingEndService } from './tracing-end.service.js';
+import { DoubtService } from './reaffirmation.service.js';
+import { mayNotSuit } from './coverage.js';
+import { isAwaitedTooLate } from './validity.js';
+import type { Doubted } from './reaffirmation.queries.js';
+import { CaseEffectsService } from './case-effects.service.js';
+
+/** Asks for support when facts are on record: one request for each revision, whole batches at a time. */
+@Injectable()
+export class IntakeFactsService {
+  constructor(
+    private readonly catalogues: CatalogueService,
+    private readonly directory: PartnerDirectory,
+    private readonly cases: SupportCaseService,
+    private readonly effects: CaseEffectsService,
+    private readonly movedDates: MovedDatesService,
+    private readonly followUps: FollowUpPlanService,
+    private readonly barring: BarredPartnerService,
+    private readonly tracing: TracingEndService,
+    private readonly doubts: DoubtService,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Superseded revisions ask nobody: the newest decides, in whatever order they come. */
+  async ask(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
+    // Nobody is asked by the revision before, which may lack a place of risk.
+    await this.barring.passOn(tx, records, () => this.askForNewest(tx, records));
+  }
+
+  private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
+    const drafts = newestOfEachCase(records, isLater).map((record) => ({
+      record,
+      caseRef: record.caseRef.toLowerCase(),
+      requestId: newId(),
+    }));
+    const heads = drafts.map(({ record, caseRef, requestId }) => ({
+      caseRef,
+      requestId,
+      authority: record.authority,
+      revision: record.revision,
+      refusedRevision: record.refusedRevision ?? null,
+      choiceRevision: hasChoice(record) ? record.revision : 0,
+      choiceDeclined: declines(record),
+      recordedAt: record.recordedAt,
+    }));
+    const upserted = await upsertCases(tx, heads);
+    const at = this.clock.now();
+    const current = drafts.flatMap((draft) => {
+      const onRecord = upserted.get(draft.caseRef);
+      return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];
+    });
+    const newest = new Set(current.map(({ record }) => record));
+    // Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it.
+    const superseded = newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record));
+    const heardLate = await noteChoices(
+      tx,
+      superseded.map((record) => ({
+        caseRef: record.caseRef,
+        revision: record.revision,
+        recordedAt: record.recordedAt,
+        choiceDeclined: declines(record),
+      })),
+    );
+    // Also by the first facts that come: the departure may have overtaken them.
+    const left = current.filter(({ phase }) => phase === 'departed');
+    const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
+    if (sinceLeaving.length > 0)
+      await this.followUps.followRevisions(
+        tx,
+        sinceLeaving.map(({ caseRef, record: { authority, destinationCountry } }) => ({
+          caseRef,
+          authority,
+          country: destinationCountry ?? null,
+        })),
+      );
+    await this.followUps.followChoices(tx, [...heardLate, ...left.map(({ caseRef }) => caseRef)]);
+    if (current.length === 0) return;
+    const revised = current.filter((draft) => draft.requestVersion > 1);
+    const before =
+      revised.length === 0
+        ? new Map<string, SupportCase>()
+        : await readCases(
+            tx,
+            revised.map(({ caseRef }) => caseRef),
+            true,
+          );
+    const needs = new Map(
+      current.map(({ record, caseRef, leftOn, phase }) => {
+        const known = before.get(caseRef);
+        const isAbroad = phase === 'departed' && known !== undefined;
+        const need = isAbroad ? this.needAbroad(record, known, at) : needOf(record, this.catalogues.required(record));
+        return [caseRef, { ...need, leftOn }];
+      }),
+    );
+    await this.directory.refresh(tx, [...needs.values()], current[0]?.directoryVersion);
+    const toWrite: string[] = [];
+    const doubted: Doubted[] = [];
+    const needlessIn = new Map<string, ConfirmationRow[]>();
+    for (const { caseRef, phase, record } of revised) {
+      const [known, need] = [before.get(caseRef), needs.get(caseRef)];
+      if (known === undefined || need === undefined) continue;
+      const { rest, needless } = await this.tracing.follow(tx, known, { need, facts: record.facts }, at);
+      needlessIn.set(caseRef, needless);
+      const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
+      before.set(caseRef, { ...rest, confirmations });
+      toWrite.push(...asked);
+      const isThere = known.arrivesBy !== null && known.arrivesBy < dayOf(at);
+      const unsure = confirmations.filter(
+        (promise) =>
+          mayNotSuit(promise, known.need, need, isThere) ||
+          this.speaksNoMore(promise, known.need, need) ||
+          (phase !== 'departed' && isAwaitedTooLate(need.window, promise, at, this.catalogues.catalogue.confirmation)),
+      );
+      doubted.push(...unsure.map(({ confirmationId }) => ({ caseRef, confirmationId })));
+    }
+    const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
+      const need = needs.get(caseRef) ?? needOf(record, []);
+      const known = before.get(caseRef) ?? { need: null, confirmations: [], offers: [] };
+      const newly = newlyNeeded(known.need, need);
+      const plan = this.cases.plan(known, { need, phase, supportLost: supportLost || newly.length > 0, barred, arrivesBy }, at);
+      const { authority, revision } = record;
+      const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred };
+      // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.
+      const step: Step = { plan, of, newly, needless: needlessIn.get(caseRef) ?? [], lossIsNews: phase === 'departed', endedBy: 'revised' };
+      const { nobodyFor } = plan;
+      return {
+        step,
+        row: { requestId, caseRef, revision, version: requestVersion, authority, need, nobodyFor, partnersAsked: partnersAsked(plan) },
+      };
+    });
+    const rows = asked.map(({ row }) => row);
+    await insertRequests(tx, rows, at);
+    await moveOffers(
+      tx,
+      revised.filter(({ caseRef }) => before.has(caseRef)).map(({ caseRef, requestId }) => ({ caseRef, requestId })),
+    );
+    await this.effects.carryOut(
+      tx,
+      asked.map(({ step }) => step),
+      at,
+      rows.map(supportRequested),
+    );
+    await this.doubts.ask(tx, doubted, at, toWrite);
+  }
+
+  private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
+    const record = withAgeAsProven(revised, known.need);
+    const required = this.catalogues.required(record);
+    // Visits begin anew on her yes alone: a corrected birth date takes her no out of the facts.
+    const lasting = this.catalogues
+      .required(record, lastingEvidenceOf)
+      .filter(({ code }) => code !== VISITS || record.facts.monitoringChoice === 'accepted');
+    const need = withJourneyAsKnown(needOf(record, servicesAbroad(required, lasting, known, dayOf(at))), known.need);
+    return known.confirmations.length > 0 ? withChildrenAsBefore(need, record, known.need) : need;
+  }
+
+  /** Before the departure that ends the promise. Whoever has left keeps it, and her partner has to find an interpreter. */
+  private speaksNoMore({ placeId }: ConfirmationRow, before: SupportNeed, need: SupportNeed): boolean {
+    const place = this.directory.place(placeId);
+    return place !== undefined && speaks(place, before) && !speaks(place, need);
+  }
+}
+
+const isLater = (record: FactsOnRecord, than: FactsOnRecord): boolean => record.revision > than.revision;
+
+const declines = ({ facts }: FactsOnRecord): boolean => facts.monitoringChoice === 'declined';
+
+const hasChoice = ({ facts }: FactsOnRecord): boolean => facts.monitoringChoice === 'accepted' || facts.monitoringChoice === 'declined';

@@ -1,0 +1,187 @@
+import { dayOf } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
+import { weeksAround } from '../../catalogue/calendar/days.js';
+import type { ArrivalHour } from '../arrival-time/arrival-time.js';
+import { hasLeftOutside } from '../../catalogue/need/support-need.js';
+import type { NeededService, SupportNeed, Window } from '../../catalogue/need/support-need.js';
+import { daysOfJourney } from './remaining-need.js';
+
+/** What of the catalogue a view says about a service. */
+export interface ServiceLabel {
+  readonly title: string;
+  readonly genderMatters: boolean;
+  readonly treatment: boolean;
+}
+
+/** Who pays, as it was when the offer was made. */
+export interface Funding {
+  readonly payer: string;
+  readonly currency: string;
+  /** For all services of the case together. */
+  readonly most: number;
+  /** After arrival. */
+  readonly months: number;
+  readonly paidWithinDays: number;
+}
+
+/** A question or counter-offer of this partner, and its answer. */
+export interface Note {
+  readonly noteId: string;
+  readonly kind: 'question' | 'counter-offer';
+  readonly question: string | null;
+  readonly coversFrom: string | null;
+  readonly coversTo: string | null;
+  readonly persons: number | null;
+  readonly askedAt: string;
+  readonly answer: string | null;
+}
+
+export interface OfferedRequest {
+  readonly requestId: string;
+  readonly requestNumber: string;
+  readonly version: number;
+  readonly caseRef: string;
+  readonly state: 'open' | 'silent' | 'confirmed';
+  readonly offeredAt: string;
+  readonly answerDueAt: string;
+  readonly partnerId: string;
+  readonly partnerName: string;
+  /** Services this partner was asked for. */
+  readonly asked: readonly ServiceCode[];
+  /** Those of all its promises: it may be asked for others meanwhile. */
+  readonly promised: readonly ServiceCode[];
+  readonly need: SupportNeed;
+  /** Its own confirmation that stands or waits for a word; of several, the one that presses most. */
+  readonly confirmation: OwnConfirmation | null;
+  /** Any of them stands, or it stays with somebody abroad: it is told of the case. */
+  readonly isConfirmed: boolean;
+  readonly funding: Funding | null;
+  readonly notes: readonly Note[];
+  /** While the person is on the way to this partner; when they left, where nobody said when they arrive. */
+  readonly scheduledArrivalAt: string | null;
+  /** On the way, or there. */
+  readonly hasLeft: boolean;
+  readonly arrivalCalledOff: boolean;
+  /** To the partner that leads, where another hour than the first is planned, or there are conditions. */
+  readonly arrivalHour: ArrivalHour | null;
+}
+
+export interface OwnConfirmation {
+  readonly confirmationId: string;
+  readonly services: readonly ServiceCode[];
+  readonly coversFrom: string;
+  readonly coversTo: string;
+  readonly lead: boolean;
+  readonly state: string;
+  readonly validUntil: string;
+  readonly reaffirmBy: string | null;
+  readonly inDoubt: boolean;
+  /** Of this promise and the partner's others in the case. */
+  readonly doubt: { readonly services: readonly ServiceCode[]; readonly seen: string } | null;
+  readonly caseworker: string | null;
+  readonly alternate: string | null;
+  readonly conditions: readonly string[];
+}
+
+export interface PartnerView {
+  readonly supportRequestId: string;
+  readonly number: string;
+  readonly version: number;
+  readonly state: 'open' | 'silent' | 'confirmed';
+  readonly offeredAt: string;
+  readonly answerBy: string;
+  /** For whom a liaison answers. */
+  readonly partnerId: string;
+  readonly partnerName: string;
+  readonly country: string | null;
+  readonly region: string | null;
+  readonly plannedWeeks: { readonly from: string; readonly to: string } | null;
+  readonly ageBand: string;
+  readonly gender?: string;
+  readonly languages: readonly string[];
+  readonly services: readonly { readonly code: ServiceCode; readonly title: string }[];
+  readonly accessibility: readonly string[];
+  readonly excludedPlaces: readonly string[];
+  /** null: the authority has not said who pays. */
+  readonly funding: Funding | null;
+  readonly notes: readonly Note[];
+  readonly confirmation?: OwnConfirmation;
+  readonly caseRef?: string;
+  readonly plannedDates?: { readonly earliest: string; readonly latest: string } | null;
+  readonly scheduledArrivalAt?: string | null;
+  readonly hasLeft?: boolean;
+  readonly arrivalCalledOff?: boolean;
+  readonly arrivalHour?: ArrivalHour | null;
+  readonly dependants?: number;
+  readonly toGuardian?: boolean;
+  readonly treatmentNeeds?: readonly ServiceCode[];
+}
+
+/** Whether somebody is on the way whom this partner is to meet. */
+export const meets = ({ scheduledArrivalAt }: PartnerView): boolean => (scheduledArrivalAt ?? null) !== null;
+
+/** Who is asked after the days of the journey takes over somebody who is there already: from the day on which it says yes. */
+function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): Window | null {
+  const [window, askedOn] = [daysOfJourney(need), dayOf(new Date(offeredAt))];
+  // Who was removed is there already, whenever the partner was asked.
+  const since = hasLeftOutside(need) && state !== 'confirmed' ? today : askedOn;
+  if (window === null || window.latest >= since) return window;
+  const day = state === 'confirmed' ? askedOn : today;
+  return { earliest: day, latest: day };
+}
+
+/** As people say it to each other. */
+export const numberOf = (requestNumber: string): string => `SR-${requestNumber.padStart(6, '0')}`;
+
+/** The need as a partner reads it. Which of it is told at which moment the policy says (`PARTNER_SEES`); reasons, revision and facts never are. */
+export function partnerView(request: OfferedRequest, label: (code: ServiceCode) => ServiceLabel, today: string): PartnerView {
+  const { need, asked, confirmation } = request;
+  const window = daysWanted(request, today);
+  return {
+    supportRequestId: request.requestId,
+    number: numberOf(request.requestNumber),
+    version: request.version,
+    state: request.state,
+    offeredAt: request.offeredAt,
+    answerBy: request.answerDueAt,
+    partnerId: request.partnerId,
+    partnerName: request.partnerName,
+    country: need.country,
+    region: need.region,
+    plannedWeeks: window === null ? null : weeksAround(window),
+    ageBand: need.ageBand,
+    ...([...asked, ...request.promised].some((code) => label(code).genderMatters) ? { gender: need.gender } : {}),
+    languages: need.languages,
+    services: asked.map((code) => ({ code, title: label(code).title })),
+    accessibility: need.accessibility,
+    excludedPlaces: need.excludedPlaces,
+    funding: request.funding,
+    notes: request.notes,
+    ...(confirmation === null ? {} : { confirmation }),
+    caseRef: request.caseRef,
+    plannedDates: window,
+    scheduledArrivalAt: request.scheduledArrivalAt,
+    hasLeft: request.hasLeft,
+    arrivalCalledOff: request.arrivalCalledOff,
+    arrivalHour: request.arrivalHour,
+    dependants: need.heads.persons - 1,
+    toGuardian: request.scheduledArrivalAt !== null && need.services.some(({ code }) => code === 'SV-13'),
+    treatmentNeeds: need.services.map((service) => service.code).filter((code) => label(code).treatment),
+  };
+}
+
+/** What the authority and the monitor see: the need with its reasons, and how far it is answered. Pseudonymous throughout. */
+export interface AuthorityView {
+  readonly supportRequestId: string;
+  readonly caseRef: string;
+  readonly revision: number;
+  readonly version: number;
+  readonly current: boolean;
+  readonly country: string | null;
+  readonly region: string | null;
+  readonly travelWindow: { readonly earliest: string; readonly latest: string } | null;
+  readonly services: readonly NeededService[];
+  readonly partnersAsked: number;
+  readonly nobodyFor: readonly ServiceCode[];
+  readonly createdAt: string;
+}

@@ -1,0 +1,149 @@
+import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
+import type { OfferSettled, OfferWrite } from './case-effects.js';
+import { MUST_LET_GO } from './partner-exclusion.js';
+import { BY_LIAISON, IS_LIVE } from './support-case.js';
+
+/**
+ * Asks partners, on the terms their authority pays on now; one that was asked in the case before is asked anew in the same row.
+ * Answers the offers whose partner can be written to.
+ */
+export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonly offerId: string })[], at: Date): Promise<string[]> {
+  if (rows.length === 0) return [];
+  const written = await tx.query<{ offerId: string; hasContact: boolean }[]>(
+    `INSERT INTO offer (offer_id, case_ref, support_request_id, partner_id, organisation, partner_place_id, by_liaison, services, rank,
+       rank_reasons, state, offered_at, answer_due_at, due_at, funding)
+     SELECT "offerId", "caseRef", "requestId", "partnerId", organisation, "placeId", ${BY_LIAISON}, services, rank, "rankReasons", 'open',
+       $2, "answerDueAt", "dueAt",
+       (SELECT jsonb_build_object('payer', f.payer, 'currency', f.currency, 'most', f.most, 'months', f.months,
+           'paidWithinDays', f.paid_within_days)
+        FROM support_request q JOIN funding_terms f ON f.authority = q.authority AND f.country IN ('', q.country)
+        WHERE q.support_request_id = r."requestId" ORDER BY f.country DESC LIMIT 1)
+     FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, "caseRef" uuid, "requestId" uuid, "partnerId" uuid, organisation text,
+       "placeId" uuid, services text[], rank integer, "rankReasons" jsonb, "dueAt" timestamptz,
+       "answerDueAt" timestamptz)
+     ON CONFLICT ON CONSTRAINT offer_once DO UPDATE SET
+       support_request_id = excluded.support_request_id, partner_place_id = excluded.partner_place_id,
+       by_liaison = excluded.by_liaison, services = excluded.services, rank = excluded.rank, rank_reasons = excluded.rank_reasons,
+       state = 'open', decline_reason = NULL, offered_at = excluded.offered_at, answer_due_at = excluded.answer_due_at,
+       due_at = excluded.due_at, reminded_at = NULL, funding = excluded.funding
+     RETURNING offer_id AS "offerId",
+       (SELECT p.contact_email IS NOT NULL FROM partner p WHERE p.partner_id = offer.partner_id) AS "hasContact"`,
+    [JSON.stringify(rows), at],
+  );
+  return written.filter(({ hasContact }) => hasContact).map(({ offerId }) => offerId);
+}
+
+/** The authority has answered a partner's question: its time to answer begins again. */
+export async function renewOffer(tx: Tx, offerId: string, due: { readonly dueAt: Date; readonly answerDueAt: Date }): Promise<void> {
+  await tx.query(
+    `UPDATE offer SET state = 'open', due_at = $2, answer_due_at = $3, reminded_at = NULL WHERE offer_id = $1 AND state IN ('open', 'silent')`,
+    [offerId, due.dueAt, due.answerDueAt],
+  );
+}
+
+/** Offers that go on in a new revision follow its request; what was said to a partner once stays valid for it. */
+export async function moveOffers(tx: Tx, moves: readonly { readonly caseRef: string; readonly requestId: string }[]): Promise<void> {
+  if (moves.length === 0) return;
+  await tx.query(
+    `UPDATE offer o SET support_request_id = r."requestId"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "requestId" uuid)
+     WHERE o.case_ref = r."caseRef" AND o.state IN ('open', 'silent', 'confirmed')`,
+    [JSON.stringify(moves)],
+  );
+}
+
+/**
+ * Settles offers; an answer of the partner raises the version of its offer. What it proposed instead is over with it, and nobody moves a
+ * return for that; after a no, also to a part, so is what the authority has accepted. Gives the notes that ended so.
+ */
+export async function settleOffers(tx: Tx, rows: readonly OfferSettled[]): Promise<{ noteId: string }[]> {
+  if (rows.length === 0) return [];
+  return tx.query<{ noteId: string }[]>(
+    `WITH settled AS (
+     UPDATE offer o SET state = r.state, services = coalesce(r.services, o.services),
+       decline_reason = coalesce(r."declineReason", o.decline_reason),
+       version = o.version + CASE WHEN r.state = 'released' THEN 0 ELSE 1 END,
+       due_at = CASE WHEN r.state = 'open' THEN o.due_at END,
+       reminded_at = CASE WHEN r.state IN ('open', 'silent') THEN o.reminded_at END
+     FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, state text, services text[], "declineReason" text)
+     WHERE o.offer_id = r."offerId" RETURNING o.offer_id, o.state, r."declineReason" IS NOT NULL AS is_no
+     ), over AS (
+     UPDATE offer_note n SET state = 'lapsed' FROM settled s
+     WHERE n.offer_id = s.offer_id AND n.kind = 'counter-offer'
+       AND CASE WHEN s.is_no THEN n.state IN ('open', 'accepted') ELSE n.state = 'open' AND s.state NOT IN ('open', 'silent') END
+     RETURNING n.offer_note_id
+     ) SELECT offer_note_id AS "noteId" FROM over`,
+    [JSON.stringify(rows)],
+  );
+}
+
+/** As `isNearExcludedPlace` and `servesPlace` (matching/suitability) have it. */
+const NEAR_RISK = `r.excluded_places <> '{}' AND (pl.premises = '{}' OR EXISTS (
+  SELECT FROM unnest(r.excluded_places) AS excluded, unnest(pl.premises) AS place WHERE region_contains(excluded, place) <> 'no'))`;
+/** The region itself first: nearly every offer is settled by it, and asks no function for each region that is served. */
+const SERVES_ELSEWHERE = `pl.regions <> '{}' AND (r.region = ANY (pl.regions)) IS NOT TRUE AND NOT EXISTS (SELECT FROM unnest(pl.regions) AS served WHERE region_contains(served, r.region) = 'yes')`;
+
+/** Cases with an offer whose reminder or answer is due; some at a time. */
+export function dueOfferCases(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
+  return tx.query<{ caseRef: string }[]>(
+    'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM offer WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2) o',
+    [at, limit, except],
+  );
+}
+
+/** Under the lock of the cases: reminds what is due for it and lets fall silent what is past T-04. */
+export async function takeDueOffers(
+  tx: Tx,
+  caseRefs: readonly string[],
+  at: Date,
+): Promise<{ offerId: string; caseRef: string; organisation: string; silent: boolean }[]> {
+  const [rows] = await tx.query<[{ offerId: string; caseRef: string; organisation: string; silent: boolean }[], number]>(
+    `UPDATE offer SET
+       state = CASE WHEN answer_due_at <= $2 THEN 'silent' ELSE state END,
+       due_at = CASE WHEN answer_due_at <= $2 THEN NULL ELSE answer_due_at END,
+       reminded_at = coalesce(reminded_at, $2)
+     WHERE case_ref = ANY ($1) AND due_at <= $2 AND state = 'open'
+     RETURNING offer_id AS "offerId", case_ref AS "caseRef", organisation, state = 'silent' AS silent`,
+    [caseRefs, at],
+  );
+  return rows;
+}
+
+/** Cases in which one of these partners holds something, after a position; some at a time. */
+export function casesHeldBy(
+  tx: Tx,
+  partnerIds: readonly string[],
+  after: string,
+  { limit, except }: Portion,
+): Promise<{ caseRef: string }[]> {
+  return tx.query<{ caseRef: string }[]>(
+    `SELECT DISTINCT case_ref AS "caseRef" FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE} AND case_ref > $2 AND case_ref <> ALL ($4)
+     ORDER BY 1 LIMIT $3`,
+    [partnerIds, after, limit, except],
+  );
+}
+
+/**
+ * The gravest first: cases where one of these partners still looks after somebody and must not; where one holds something; where somebody
+ * would be received near a place of risk, since a partner may have moved there, or said no longer where it is; then those in which the same
+ * is true of who is only asked, or who is asked serves the region no more. A case may come twice: so reading ends when there are enough.
+ */
+export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], { limit, except }: Portion): Promise<{ caseRef: string }[]> {
+  return tx.query<{ caseRef: string }[]>(
+    `SELECT case_ref AS "caseRef" FROM (
+     SELECT a.case_ref FROM arrival a JOIN support_case s USING (case_ref)
+     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND ${MUST_LET_GO}
+     UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
+     UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s USING (case_ref, support_request_id)
+       JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)
+     WHERE ${NEAR_RISK} AND k.${IS_LIVE}
+     UNION ALL SELECT o.case_ref FROM offer o JOIN partner p USING (organisation) WHERE p.partner_id = ANY ($1) AND o.state IN ('open', 'silent')
+     UNION ALL SELECT o.case_ref FROM support_request r JOIN offer o USING (support_request_id) JOIN partner_place pl USING (partner_place_id)
+     WHERE ${NEAR_RISK} AND o.state IN ('open', 'silent')
+     UNION ALL SELECT o.case_ref FROM partner_place pl JOIN offer o USING (partner_place_id) JOIN support_request r USING (support_request_id)
+     WHERE ${SERVES_ELSEWHERE} AND o.state IN ('open', 'silent')
+     ) found WHERE case_ref <> ALL ($3) LIMIT $2`,
+    [partnerIds, limit, except],
+  );
+}

@@ -1,0 +1,312 @@
+import { LATEST_ARRIVAL_HOURS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import type { SupportNeed } from '../../catalogue/need/support-need.js';
+import { IS_LIVE, isAskedByLiaison } from './support-case.js';
+import type { CasePhase, OfferRow, SupportCase } from './support-case.js';
+
+export interface CaseUpsert {
+  readonly caseRef: string;
+  readonly authority: string;
+  readonly revision: number;
+  readonly refusedRevision: number | null;
+  /** The revision, if it says yes or no to visits; else 0. */
+  readonly choiceRevision: number;
+  readonly choiceDeclined: boolean;
+  readonly recordedAt: string;
+  readonly requestId: string;
+}
+
+export interface CaseUpserted {
+  readonly caseRef: string;
+  /** Of the directory, to save asking for it apart. */
+  readonly directoryVersion: string;
+  readonly requestVersion: number;
+  /** That the newest departure, end or reopening of the return named. */
+  readonly eventRevision: number;
+  readonly phase: CasePhase;
+  readonly supportLost: boolean;
+  readonly barred: readonly string[];
+  readonly leftOn: string | null;
+  readonly arrivesBy: string | null;
+}
+
+/** Of `support_case c`. */
+const LEFT_ON = `CASE WHEN c.phase = 'departed'
+  THEN (SELECT (a.departed_at AT TIME ZONE 'UTC')::date FROM arrival a WHERE a.case_ref = c.case_ref AND a.outside) END`;
+const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
+  SELECT (least(a.arrived_at, a.departed_at + interval '${String(LATEST_ARRIVAL_HOURS)} hours',
+    greatest(a.scheduled_arrival_at, a.departed_at + interval '${String(LONGEST_JOURNEY_HOURS)} hours')) AT TIME ZONE 'UTC')::date::text
+  FROM arrival a WHERE a.case_ref = c.case_ref) END`;
+
+/**
+ * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
+ * stale. A later revision re-opens a refused return (domain reference 3.1, state 6), unless it keeps the refusal; a withdrawn one stays ended.
+ */
+export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
+  const upserted = await tx.query<CaseUpserted[]>(
+    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, choice_revision, choice_declined, choice_at,
+       revised_at, request_version, support_request_id)
+     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."choiceRevision", r."choiceDeclined",
+       CASE WHEN r."choiceRevision" > 0 THEN r."recordedAt" END, r."recordedAt", 1, r."requestId"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer,
+       "choiceRevision" integer, "choiceDeclined" boolean, "recordedAt" timestamptz, "requestId" uuid)
+     -- Of an erased person nothing is kept that arrives late, or again.
+     WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
+     ORDER BY r."caseRef"
+     ON CONFLICT (case_ref) DO UPDATE SET
+       authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
+       support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision,
+       choice_revision = greatest(coalesce(c.choice_revision, c.revision), excluded.choice_revision),
+       choice_declined = CASE WHEN excluded.choice_revision > 0 THEN excluded.choice_declined ELSE c.choice_declined END,
+       choice_at = coalesce(excluded.choice_at, c.choice_at),
+       phase = CASE WHEN c.phase = 'refused' AND coalesce(excluded.refused_revision, excluded.revision) > c.event_revision THEN 'open' ELSE c.phase END
+     WHERE excluded.revision > c.revision
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, NULL AS "leftOn",
+       NULL AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
+    [JSON.stringify(rows)],
+  );
+  const left = await daysOfLeaving(
+    tx,
+    upserted.flatMap(({ caseRef, phase }) => (phase === 'departed' ? [caseRef] : [])),
+  );
+  return new Map(upserted.map((row) => [row.caseRef, { ...row, ...left.get(row.caseRef) }]));
+}
+
+type DaysOfLeaving = Pick<CaseUpserted, 'caseRef' | 'leftOn' | 'arrivesBy'>;
+
+/** By itself: a statement that has waited for the lock of a departure sees its phase, and not its arrival. */
+async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, DaysOfLeaving>> {
+  if (caseRefs.length === 0) return new Map();
+  const rows = await tx.query<DaysOfLeaving[]>(
+    `SELECT c.case_ref AS "caseRef", ${LEFT_ON}::text AS "leftOn", ${ARRIVES_BY} AS "arrivesBy" FROM support_case c WHERE c.case_ref = ANY ($1)`,
+    [caseRefs],
+  );
+  return new Map(rows.map((row) => [row.caseRef, row]));
+}
+
+/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers those abroad whose last word it is. */
+export async function noteChoices(
+  tx: Tx,
+  said: readonly Pick<CaseUpsert, 'caseRef' | 'revision' | 'choiceDeclined' | 'recordedAt'>[],
+): Promise<string[]> {
+  if (said.length === 0) return [];
+  const [noted] = await tx.query<[{ caseRef: string; isAbroad: boolean }[], number]>(
+    `UPDATE support_case c SET choice_revision = r.revision, choice_declined = r.declined, choice_at = r.at
+     FROM unnest($1::uuid[], $2::integer[], $3::boolean[], $4::timestamptz[]) AS r (case_ref, revision, declined, at)
+     WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
+     RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AS "isAbroad"`,
+    (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => said.map((each) => each[field])),
+  );
+  return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
+}
+
+export type PhaseEvent = {
+  readonly caseRef: string;
+  readonly authority: string;
+  readonly revision: number;
+  readonly version: number;
+  readonly phase: CasePhase;
+};
+
+/**
+ * Records what happened to the return, if it is newer than what is on record; answers the cases it changed. An event seen before
+ * the facts leaves a row of revision 0: a withdrawal then stands when the facts arrive. What is left of an erased case can only end.
+ */
+export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promise<Map<string, { phase: CasePhase; before: CasePhase }>> {
+  const refs = events.map((event) => event.caseRef);
+  const before = await tx.query<{ caseRef: string; phase: CasePhase }[]>(
+    'SELECT case_ref AS "caseRef", phase FROM support_case WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE',
+    [refs],
+  );
+  const changed = await tx.query<{ caseRef: string; phase: CasePhase }[]>(
+    `INSERT INTO support_case AS c (case_ref, authority, phase, event_version, event_revision)
+     SELECT r."caseRef", r.authority, r.phase, r.version, r.revision
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, phase text, version integer, revision integer)
+     WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
+        OR (r.phase = 'withdrawn' AND r."caseRef" = ANY ($2::uuid[]))
+     ORDER BY r."caseRef"
+     ON CONFLICT (case_ref) DO UPDATE SET
+       phase = CASE WHEN excluded.phase = 'refused' AND coalesce(c.refused_revision, c.revision) > excluded.event_revision THEN 'open'
+         WHEN excluded.phase = 'open' AND c.approval_version > excluded.event_version THEN c.approval_phase ELSE excluded.phase END,
+       event_version = excluded.event_version, event_revision = excluded.event_revision
+     WHERE excluded.event_version > c.event_version
+     RETURNING case_ref AS "caseRef", phase`,
+    [JSON.stringify(events), before.map(({ caseRef }) => caseRef)],
+  );
+  const phases = new Map(before.map((row) => [row.caseRef, row.phase]));
+  return new Map(changed.map(({ caseRef, phase }) => [caseRef, { phase, before: phases.get(caseRef) ?? 'open' }]));
+}
+
+/**
+ * An approval or its suspension brings nobody back and revives nothing: a restored intake sends them also where it has forgotten a
+ * departure or an end. A return that really goes on is reopened, and the newest of them is kept in case it has overtaken word of that.
+ */
+export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO support_case AS c (case_ref, authority, phase, approval_phase, approval_version)
+     SELECT r."caseRef", r.authority, r.phase, r.phase, r.version
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, phase text, version integer)
+     WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
+     ORDER BY r."caseRef"
+     ON CONFLICT (case_ref) DO UPDATE SET
+       phase = CASE WHEN c.phase IN ('open', 'approved', 'suspended') THEN excluded.phase ELSE c.phase END,
+       approval_phase = excluded.approval_phase, approval_version = excluded.approval_version
+     WHERE excluded.approval_version > greatest(c.approval_version, c.event_version)`,
+    [JSON.stringify(events)],
+  );
+}
+
+export const NEED = `jsonb_build_object('authority', r.authority, 'country', r.country, 'region', r.region,
+  'window', CASE WHEN r.earliest IS NULL THEN NULL ELSE jsonb_build_object('earliest', r.earliest, 'latest', r.latest) END,
+  'services', r.services, 'heads', jsonb_build_object('persons', r.persons, 'children', r.children, 'adults', r.adults),
+  'ageBand', r.age_band, 'gender', r.gender, 'companionGenders', r.companion_genders, 'languages', r.languages, 'childCapable', r.child_capable,
+  'accessibility', r.accessibility, 'excludedPlaces', r.excluded_places, 'monitoringDeclined', r.monitoring_declined, 'leftOn', r.left_on)`;
+
+/** Locks cases in one order for all. Those without a request yet are not answered. */
+export async function lockCases(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
+  if (caseRefs.length === 0) return new Map();
+  await tx.query('SELECT FROM support_case WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE', [caseRefs]);
+  return readCases(tx, caseRefs);
+}
+
+/** Locks the cases of these requests, in one order for all; with the version of the directory, to save asking for it apart. */
+export async function lockCasesOf(
+  tx: Tx,
+  requestIds: readonly string[],
+): Promise<{ readonly caseRefs: readonly string[]; readonly directoryVersion: string | null }> {
+  const rows = await tx.query<{ caseRef: string; version: string }[]>(
+    `SELECT c.case_ref AS "caseRef", (SELECT d.version::text FROM directory_version d) AS version FROM support_case c
+     WHERE c.case_ref IN (SELECT r.case_ref FROM support_request r WHERE r.support_request_id = ANY ($1))
+     ORDER BY c.case_ref FOR UPDATE OF c`,
+    [requestIds],
+  );
+  return { caseRefs: rows.map((row) => row.caseRef), directoryVersion: rows[0]?.version ?? null };
+}
+
+/** `beforeRevision`: with the request of the last revision before the case's own, to compare with. */
+export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevision = false): Promise<Map<string, SupportCase>> {
+  const rows = await tx.query<SupportCase[]>(
+    `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
+       c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
+       r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
+       CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
+         FROM follow_up f WHERE f.case_ref = c.case_ref) AND (SELECT count(*) = 0 FROM concern w WHERE w.case_ref = c.case_ref) END IS TRUE AS "endedWell",
+       (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,
+           'services', k.services, 'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'country', k.country, 'region', k.region,
+           'persons', k.persons, 'children', k.children, 'premises', pl.premises, 'version', k.version,
+           'adults', (SELECT answered.adults FROM support_request answered WHERE answered.support_request_id = k.support_request_id),
+           'requestId', k.support_request_id, 'revision', k.revision, 'organisation', k.organisation, 'placeId', k.partner_place_id,
+           'lead', k.lead, 'state', k.state, 'validUntil', k.valid_until, 'reaffirmBy', k.reaffirm_by, 'affirmedAt', k.affirmed_at, 'recordedBy', k.recorded_by,
+           'inDoubt', k.in_doubt, 'isShort', k.short_of <> '{}', 'conditions', k.conditions, 'othersConditions', k.others_conditions,
+           'acceptedArrivalAt', k.accepted_arrival_at, 'siteId', k.site_id, 'siteChanged', k.site_id IS DISTINCT FROM pl.site_id)
+           ORDER BY k.confirmation_id), '[]')
+        FROM confirmation k JOIN partner_place pl USING (partner_place_id)
+        WHERE k.case_ref = c.case_ref AND k.${IS_LIVE}) AS confirmations,
+       (SELECT coalesce(jsonb_agg(jsonb_build_object('offerId', o.offer_id, 'partnerId', o.partner_id, 'services', o.services,
+           'state', o.state, 'declineReason', o.decline_reason, 'organisation', o.organisation, 'placeId', o.partner_place_id,
+           'byLiaison', o.by_liaison, 'version', o.version, 'reminded', o.reminded_at IS NOT NULL) ORDER BY o.offer_id), '[]')
+        FROM offer o WHERE o.case_ref = c.case_ref) AS offers
+     FROM support_case c JOIN LATERAL (
+       SELECT * FROM support_request r WHERE r.case_ref = c.case_ref ${beforeRevision ? 'AND r.revision < c.revision' : ''}
+       ORDER BY r.revision DESC LIMIT 1) r ON true
+     WHERE c.case_ref = ANY ($1)`,
+    [caseRefs],
+  );
+  return new Map(rows.map((row) => [row.caseRef, completed(row)]));
+}
+
+/** Offers and promises each take from the other what their own rows do not say. */
+const completed = (row: SupportCase): SupportCase => ({
+  ...row,
+  offers: row.offers.map((offer) => withoutPromise(offer, row)),
+  confirmations: row.confirmations.map((each) => ({ ...each, byLiaison: isAskedByLiaison(row, each.partnerId) })),
+});
+
+/** Of a partner that only stays until another one leads (`showToWhoStays`) nothing is kept: it may be asked anew, unless it has said no. */
+function withoutPromise(offer: OfferRow, { confirmations }: SupportCase): OfferRow {
+  if (offer.state !== 'confirmed' || confirmations.some(({ partnerId }) => partnerId === offer.partnerId)) return offer;
+  return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn' };
+}
+
+export async function readNeed(tx: Tx, requestId: string): Promise<SupportNeed | null> {
+  const rows = await tx.query<{ need: SupportNeed }[]>(`SELECT ${NEED} AS need FROM support_request r WHERE r.support_request_id = $1`, [
+    requestId,
+  ]);
+  return rows[0]?.need ?? null;
+}
+
+export interface RequestRow {
+  readonly requestId: string;
+  readonly caseRef: string;
+  readonly revision: number;
+  readonly version: number;
+  readonly authority: string;
+  readonly need: SupportNeed;
+  readonly nobodyFor: readonly string[];
+  readonly partnersAsked: number;
+}
+
+export async function insertRequests(tx: Tx, rows: readonly RequestRow[], at: Date): Promise<void> {
+  const records = rows.map(({ need, ...row }) => ({ ...row, ...need, ...need.heads, ...need.window }));
+  await tx.query(
+    `INSERT INTO support_request (support_request_id, case_ref, revision, version, authority, country, region, earliest, latest,
+       services, nobody_for, partners_asked, persons, children, adults, age_band, gender, companion_genders, languages, child_capable, accessibility,
+       excluded_places, monitoring_declined, left_on, created_at)
+     SELECT "requestId", "caseRef", revision, version, authority, country, region, earliest, latest, services, "nobodyFor",
+       "partnersAsked", persons, children, adults, "ageBand", gender, "companionGenders", languages, "childCapable", accessibility, "excludedPlaces",
+       "monitoringDeclined", "leftOn", $2
+     FROM jsonb_to_recordset($1::jsonb) AS r ("requestId" uuid, "caseRef" uuid, revision integer, version integer, authority text,
+       country text, region text, earliest date, latest date, services jsonb, "nobodyFor" text[], "partnersAsked" integer,
+       persons integer, children integer, adults integer, "ageBand" text, gender text, "companionGenders" text[], languages text[], "childCapable" boolean,
+       accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean, "leftOn" date)`,
+    [JSON.stringify(records), at],
+  );
+}
+
+/** Fewer or other partners than before are asked for a request that stands. */
+export async function updateRequests(
+  tx: Tx,
+  rows: readonly {
+    readonly caseRef: string;
+    readonly requestId: string;
+    readonly nobodyFor: readonly string[];
+    readonly partnersAsked: number;
+  }[],
+): Promise<Map<string, number>> {
+  const updated = await tx.query<{ caseRef: string; version: number }[]>(
+    `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb)
+         AS r ("caseRef" uuid, "requestId" uuid, "nobodyFor" text[], "partnersAsked" integer)),
+       cases AS (UPDATE support_case c SET request_version = c.request_version + 1 FROM r
+         WHERE c.case_ref = r."caseRef" RETURNING c.case_ref, c.request_version),
+       requests AS (UPDATE support_request q SET nobody_for = r."nobodyFor", partners_asked = r."partnersAsked"
+         FROM r WHERE q.support_request_id = r."requestId")
+     SELECT case_ref AS "caseRef", request_version AS version FROM cases`,
+    [JSON.stringify(rows)],
+  );
+  return new Map(updated.map((row) => [row.caseRef, row.version]));
+}
+
+/** After a departure, or its end: the request says it, since a partner that is asked sees nothing else of the case. */
+export async function noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  if (caseRefs.length === 0) return;
+  await tx.query(
+    `UPDATE support_request r SET left_on = ${LEFT_ON} FROM support_case c
+     WHERE c.case_ref = ANY ($1) AND r.support_request_id = c.support_request_id AND r.left_on IS DISTINCT FROM ${LEFT_ON}`,
+    [caseRefs],
+  );
+  // As `withJourneyAsKnown`, for a revision that has overtaken the departure.
+  await tx.query(
+    `UPDATE support_request r SET country = coalesce(r.country, b.country), region = CASE WHEN r.country IS NULL THEN b.region ELSE r.region END,
+       earliest = coalesce(r.earliest, b.earliest), latest = coalesce(r.latest, b.latest)
+     FROM support_case c, LATERAL (
+       SELECT * FROM support_request b WHERE b.case_ref = c.case_ref AND b.revision <= c.event_revision ORDER BY b.revision DESC LIMIT 1) b
+     WHERE c.case_ref = ANY ($1) AND c.phase = 'departed' AND r.support_request_id = c.support_request_id AND r.left_on IS NULL
+       AND (r.country IS NULL OR r.earliest IS NULL)`,
+    [caseRefs],
+  );
+}
+
+export async function markSupportLost(tx: Tx, caseRefs: readonly string[], lost: boolean): Promise<void> {
+  if (caseRefs.length === 0) return;
+  await tx.query('UPDATE support_case SET support_lost = $2 WHERE case_ref = ANY ($1)', [caseRefs, lost]);
+}

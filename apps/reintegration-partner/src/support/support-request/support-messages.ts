@@ -1,0 +1,214 @@
+import {
+  AttentionCleared,
+  AttentionRaised,
+  authorityConditionsAmong,
+  isHousing,
+  messageOf,
+  MOST_AUDIENCE,
+  SupportConfirmed,
+  SupportLapsed,
+  SupportRequested,
+  SupportWithdrawn,
+} from '@safeguard/contracts';
+import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/contracts';
+import type { SupportNeed } from '../../catalogue/need/support-need.js';
+import { isConditional } from '../arrival-time/arrival-time.js';
+import type { ConfirmationRow, OfferRow, SupportCase, ToldPromise } from './support-case.js';
+
+export interface RequestHead {
+  readonly requestId: string;
+  readonly version: number;
+  readonly caseRef: string;
+  readonly revision: number;
+  readonly need: SupportNeed;
+  readonly partnersAsked: number;
+}
+
+export function supportRequested(head: RequestHead): SupportRequested {
+  const { country, region, window, services } = head.need;
+  return messageOf(SupportRequested, {
+    supportRequestId: head.requestId,
+    version: head.version,
+    caseRef: head.caseRef,
+    revision: head.revision,
+    country,
+    region,
+    travelWindow: window,
+    services: services.map(({ code, reasons }) => ({ code, reasons: [...reasons] })),
+    partnersAsked: head.partnersAsked,
+  });
+}
+
+type Confirmed = Omit<ToldPromise, 'acceptedArrivalAt'> & {
+  readonly validUntil: Date;
+  /** None yet for one that was just given. */
+  readonly acceptedArrivalAt?: string | null;
+};
+
+const isoOf = (instant: string | null | undefined): string | null => (typeof instant === 'string' ? new Date(instant).toISOString() : null);
+
+export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
+  return messageOf(SupportConfirmed, {
+    confirmationId: confirmation.confirmationId,
+    version: confirmation.version,
+    supportRequestId: confirmation.requestId,
+    caseRef: confirmation.caseRef,
+    revision: confirmation.revision,
+    partnerId: confirmation.partnerId,
+    organisation: confirmation.organisation,
+    services: [...confirmation.services],
+    coversFrom: confirmation.coversFrom,
+    coversTo: confirmation.coversTo,
+    country: confirmation.country,
+    region: confirmation.region,
+    validUntil: confirmation.validUntil.toISOString(),
+    lead: confirmation.lead,
+    byLiaison: confirmation.byLiaison,
+    conditional: isConditional(confirmation),
+    authorityConditions: authorityConditionsAmong(confirmation.conditions),
+    acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),
+    siteId: confirmation.services.some(isHousing) ? confirmation.siteId : null,
+  });
+}
+
+export interface Ended {
+  readonly confirmation: Pick<ConfirmationRow, 'confirmationId' | 'version' | 'requestId' | 'partnerId' | 'services'>;
+  readonly caseRef: string;
+  /** Why the partner took it back; null: it lapsed, or was let go. */
+  readonly withdrawn: DeclineReason | null;
+  readonly partnerOut?: boolean;
+}
+
+export function supportEnded({ confirmation, caseRef, withdrawn, partnerOut }: Ended, at: Date): SupportLapsed | SupportWithdrawn {
+  const fields = {
+    confirmationId: confirmation.confirmationId,
+    version: confirmation.version + 1,
+    supportRequestId: confirmation.requestId,
+    caseRef,
+    partnerId: confirmation.partnerId,
+    services: [...confirmation.services],
+    at: at.toISOString(),
+    ...(partnerOut === true ? { partnerOut } : {}),
+  };
+  if (withdrawn === null) return messageOf<SupportLapsed>(SupportLapsed, fields);
+  return messageOf<SupportWithdrawn>(SupportWithdrawn, { ...fields, reason: withdrawn });
+}
+
+/** Who answers for a partner: its coordinator, and for one without an account whoever answers on its behalf (domain reference 8.2). */
+export const answersFor = ({ organisation, byLiaison }: Pick<OfferRow, 'organisation' | 'byLiaison'>): Audience[] => [
+  { role: 'partner-coordinator', organisation },
+  ...(byLiaison ? [{ role: 'partner-liaison' }] : []),
+];
+
+/** The same, of a partner that was asked in this case. */
+export const answersIn = ({ offers }: Pick<SupportCase, 'offers'>, organisation: string): Audience[] =>
+  answersFor({ organisation, byLiaison: offers.some((offer) => offer.organisation === organisation && offer.byLiaison) });
+
+export interface Attention {
+  readonly code: 'AL-09' | 'AL-10' | 'AL-15' | 'AL-16' | 'AL-17' | 'AL-18' | 'AL-19' | 'AL-27' | 'AL-32' | 'AL-44' | 'AL-45';
+  readonly severity: Severity;
+  readonly dedupeKey: string;
+  readonly caseRef: string | null;
+  /** Of the case: what nobody takes on goes up there, not in every authority. */
+  readonly authority?: string | undefined;
+  readonly country: string | null;
+  readonly dueAt?: Date;
+  readonly callsAgain?: boolean;
+  readonly audience: readonly Audience[];
+  readonly reasons: readonly string[];
+}
+
+export function attentionRaised(attention: Attention, at: Date): AttentionRaised {
+  return messageOf(AttentionRaised, {
+    code: attention.code,
+    severity: attention.severity,
+    dedupeKey: attention.dedupeKey,
+    caseRef: attention.caseRef,
+    country: attention.country,
+    dueAt: attention.dueAt?.toISOString() ?? null,
+    // Each partner without an account brings the liaisons along, and a message that names too many fails its whole transaction.
+    audience: [...new Map(attention.audience.map((entry) => [JSON.stringify(entry), entry])).values()].slice(0, MOST_AUDIENCE),
+    ...(attention.authority === undefined ? {} : { authority: attention.authority }),
+    reasons: [...attention.reasons],
+    ...(attention.callsAgain === true ? { callsAgain: true } : {}),
+    at: at.toISOString(),
+  });
+}
+
+export const attentionCleared = (dedupeKey: string, at: Date): AttentionCleared =>
+  messageOf(AttentionCleared, { dedupeKey, at: at.toISOString() });
+
+/** Alerts of a silence: the reminder, then one for the partner and one for the authority. */
+export const silenceKeys = (offerId: string): { readonly reminder: string; readonly partner: string; readonly authority: string } => ({
+  reminder: `AL-09:offer:${offerId}:reminder`,
+  partner: `AL-09:offer:${offerId}:partner`,
+  authority: `AL-09:offer:${offerId}`,
+});
+
+export const silenceOver = (offerId: string, at: Date): AttentionCleared[] =>
+  Object.values(silenceKeys(offerId)).map((key) => attentionCleared(key, at));
+export const tracingKey = ({ caseRef, partnerId }: Pick<ToldPromise, 'caseRef' | 'partnerId'>): string =>
+  `AL-15:tracing:${caseRef}:${partnerId}`;
+export const noteKey = (noteId: string): string => `AL-09:note:${noteId}`;
+export const reaffirmKey = (confirmationId: string): string => `AL-09:reaffirm:${confirmationId}`;
+/** By severity too: whoever was told before the departure is told anew after it. */
+export const doubtKey = (confirmationId: string, to: 'partner' | 'authority', severity: 'warning' | 'high'): string =>
+  `AL-09:doubt:${confirmationId}:${to}:${severity}`;
+export function doubtOver({ confirmationId, inDoubt }: ConfirmationRow, at: Date): AttentionCleared[] {
+  if (!inDoubt) return [];
+  const keys = (['partner', 'authority'] as const).flatMap((to) => [
+    doubtKey(confirmationId, to, 'warning'),
+    doubtKey(confirmationId, to, 'high'),
+  ]);
+  return keys.map((key) => attentionCleared(key, at));
+}
+export const callBackKey = (confirmationId: string): string => `AL-32:${confirmationId}`;
+/** One call-back may be awaited for the promise, another for the hour. */
+export const hourToldOf = (confirmationId: string): string => `hour:${confirmationId}`;
+export const nobodyKey = (authority: string, country: string): string => `AL-09:nobody:${authority}:${country}`;
+/** Of one partner and one hour: another partner is told anew, and so is the same one of another hour. */
+export const hourAskedKey = (confirmationId: string, arrivesAt: Date): string => `AL-27:hour:${confirmationId}:${arrivesAt.toISOString()}`;
+export const hourRefusedKey = (caseRef: string): string => `AL-27:hour-refused:${caseRef}`;
+export const lossKey = (caseRef: string): string => `AL-10:${caseRef}`;
+export const newNeedKey = (caseRef: string): string => `AL-10:needed:${caseRef}`;
+export const furtherLossKey = (confirmationId: string): string => `AL-10:further:${confirmationId}`;
+/** Apart from the loss of a promise: whoever was told of that is told of this too. */
+export const aloneKey = (caseRef: string): string => `AL-10:alone:${caseRef}`;
+
+/** A promise told by telephone or on paper counts for nothing until a second liaison has called back: one of them must hear of it. */
+export function callBackAwaited(
+  { confirmationId, reaffirmBy }: Pick<ConfirmationRow, 'confirmationId' | 'reaffirmBy'>,
+  country: string | null,
+  at: Date,
+): AttentionRaised {
+  return attentionRaised(
+    {
+      code: 'AL-32',
+      severity: 'warning',
+      dedupeKey: callBackKey(confirmationId),
+      // Whoever speaks for a partner learns the reference of a case with the promise that counts.
+      caseRef: null,
+      country,
+      ...(reaffirmBy === null ? {} : { dueAt: new Date(reaffirmBy) }),
+      audience: [{ role: 'partner-liaison' }],
+      reasons: ['call-back'],
+    },
+    at,
+  );
+}
+
+/** Nobody suitable at a destination: said on the day of submission, once for the authority and the country. */
+export function nobodySuitable(authority: string, country: string, services: readonly ServiceCode[], at: Date): AttentionRaised {
+  return attentionRaised(
+    {
+      code: 'AL-09',
+      severity: 'warning',
+      dedupeKey: nobodyKey(authority, country),
+      caseRef: null,
+      country,
+      audience: [{ role: 'officer', organisation: authority }, { role: 'operator' }],
+      reasons: ['nobody-suitable', ...services],
+    },
+    at,
+  );
+}

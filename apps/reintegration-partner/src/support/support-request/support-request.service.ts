@@ -1,0 +1,111 @@
+import { Injectable } from '@nestjs/common';
+import { dayOf, SERVICES } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
+import { isAllowedIn, isPartner, purposeOf, toldToPartner } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, NotYours } from '@safeguard/platform';
+import { CatalogueService } from '../../catalogue/catalogue.service.js';
+import { servicesInDoubt } from './reaffirmation.queries.js';
+import { partnerView } from './offer-view.js';
+import type { OfferedRequest, PartnerView, ServiceLabel } from './offer-view.js';
+import type { SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
+import { supportOnRecord } from './support-history.queries.js';
+import { offeredRequest, offeredRequests, requestOfAuthority, requestOfOffer, requestsOfAuthority } from './support-request.queries.js';
+
+const PAGE = 50;
+
+/** Reads in the caller's own context: row-level security decides what there is to see, the view decides what of it is told. */
+@Injectable()
+export class SupportRequestService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly catalogues: CatalogueService,
+    private readonly clock: Clock,
+  ) {}
+
+  async list(caller: Caller, page: SupportRequestPageDto): Promise<SupportRequestPage> {
+    const limit = page.limit ?? PAGE;
+    const after = page.cursor === undefined ? null : decodePosition(page.cursor);
+    const caseRef = page.caseRef ?? null;
+    return this.transactions.run(caller, async (tx) => {
+      if (isPartner(caller)) {
+        const organisation = isLiaison(caller) ? null : caller.organisation;
+        const arriving = page.arriving ?? false;
+        const rows = await offeredRequests(tx, { organisation, open: page.open ?? false, arriving, caseRef }, after, limit);
+        await this.recordCases(tx, caller, rows);
+        const items = rows.map((row) => this.told(row));
+        return pageOf(items, rows.length === limit ? rows.map((row) => ({ at: positionIn(row, arriving), id: row.offerId })) : []);
+      }
+      const authority = isAllowedIn('mandate', caller.roles, 'support-request.read') ? null : caller.organisation;
+      const filter = { authority, caseRef, openOnly: page.open ?? false };
+      const items = await requestsOfAuthority(tx, filter, after, limit);
+      await this.recordCases(tx, caller, items);
+      const found = pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
+      // Only to whom the database has shown a request of that case.
+      if (caseRef === null || items.length === 0) return found;
+      return Object.assign(found, { servicesInDoubt: await asSystem(tx, () => servicesInDoubt(tx, caseRef)) });
+    });
+  }
+
+  async read(caller: Caller, requestId: string, partnerId?: string): Promise<object> {
+    return this.transactions.run(caller, async (tx) => {
+      const found = await this.seen(tx, caller, requestId, partnerId);
+      if (found === undefined) throw new NotYours('There is no such request that you may see.');
+      const { caseRef: subject, view } = found;
+      const detail = { purpose: purposeOf(caller.roles), supportRequestId: requestId };
+      await recordAudit(tx, { action: 'support-request.read', caller, subject, detail }, this.clock.now());
+      return view;
+    });
+  }
+
+  private async seen(
+    tx: Tx,
+    caller: Caller,
+    requestId: string,
+    partnerId?: string,
+  ): Promise<{ readonly caseRef: string; readonly view: object } | undefined> {
+    if (!isPartner(caller)) return (await requestOfAuthority(tx, requestId)).map((view) => ({ caseRef: view.caseRef, view }))[0];
+    const rows = await offeredRequest(tx, requestId, partnerId ?? null);
+    const row = rows.find(({ confirmation }) => confirmation?.lead === true) ?? rows[0];
+    return row === undefined ? undefined : { caseRef: row.caseRef, view: this.told(row) };
+  }
+
+  private recordCases(tx: Tx, caller: Caller, of: readonly { readonly caseRef: string }[]): Promise<void> {
+    const shown = of.map(({ caseRef }) => caseRef);
+    return recordList(tx, { action: 'support-request.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
+  }
+
+  /** What was sought for somebody, for whoever it is about: of very much the newest after `skip`. */
+  onRecord(caseRef: string, skip = 0): Promise<Record<string, unknown>[]> {
+    return this.transactions.run(SYSTEM, (tx) => supportOnRecord(tx, caseRef, skip));
+  }
+
+  /** What the partner of an offer may know now, for a letter or the page behind its link; undefined when it was never made. */
+  async ofOffer(tx: Tx, offerId: string): Promise<PartnerView | undefined> {
+    const row = await requestOfOffer(tx, offerId);
+    return row === undefined ? undefined : this.told(row);
+  }
+
+  private told(row: OfferedRequest): PartnerView {
+    const view = partnerView(row, (code) => this.label(code), dayOf(this.clock.now()));
+    return toldToPartner(row.isConfirmed ? 'confirmed' : 'offered', view) as PartnerView;
+  }
+
+  private label(code: ServiceCode): ServiceLabel {
+    const { genderMatters, treatment } = this.catalogues.entry(code);
+    return { title: SERVICES[code].title, genderMatters, treatment };
+  }
+}
+
+const isLiaison = (caller: Caller): boolean => caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
+
+const positionIn = ({ offeredAt, scheduledArrivalAt }: OfferedRequest, arriving: boolean): string =>
+  arriving ? (scheduledArrivalAt ?? offeredAt) : offeredAt;
+
+/** Positions are microseconds in the database and milliseconds here; offers carry milliseconds only. */
+function pageOf(items: readonly object[], positions: readonly { readonly at: string | Date; readonly id: string }[]): SupportRequestPage {
+  const last = positions.at(-1);
+  return last === undefined ? { items } : { items, nextCursor: encodeCursor([new Date(last.at).toISOString(), last.id]) };
+}

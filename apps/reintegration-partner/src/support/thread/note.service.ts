@@ -1,0 +1,190 @@
+import { Injectable, Logger } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
+import { purposeOf } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId, NotYours, Problem } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
+import { answerableOffer } from '../confirmation/answer-access.js';
+import { refuseSuperseded } from '../confirmation/requested-case.service.js';
+import { ConfirmationService } from '../confirmation/confirmation.service.js';
+import { answering, checkDays } from '../confirmation/on-behalf.service.js';
+import { isAnswerable } from '../support-request/plan-request.js';
+import { SupportCaseService } from '../support-request/support-case.service.js';
+import type { OfferRow, SupportCase } from '../support-request/support-case.js';
+import { attentionCleared, attentionRaised, noteKey } from '../support-request/support-messages.js';
+import type { CounterOfferDto, NoteAnswerDto, NoteList, NoteView, QuestionDto } from './note.dto.js';
+import { isAnswerTo } from './note.js';
+import { answerNote, caseOfAuthority, conditionsOf, endNote, honourable, insertNote, notesOfCase, openNotes } from './note.queries.js';
+import type { Honourable, NoteWrite } from './note.queries.js';
+
+/** A partner that asks more than this at once waits for answers first. */
+const MOST_OPEN = 5;
+const DUE_BATCH = 50;
+
+const notFound = (): Problem => new NotYours('There is no such request that you may see.');
+
+type Said = Pick<NoteWrite, 'kind' | 'question' | 'coversFrom' | 'coversTo' | 'persons'>;
+/** How it reached us, and what else is to happen in the same commit. */
+export interface By {
+  readonly channel: string;
+  readonly with?: (tx: Tx) => Promise<void>;
+}
+
+/** What is said between a first request and a yes or no: questions, other proposals, and what the authority makes of them. */
+@Injectable()
+export class NoteService {
+  private readonly logger = new Logger(NoteService.name);
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly cases: SupportCaseService,
+    private readonly confirmations: ConfirmationService,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  ask(caller: Caller, requestId: string, { question, onBehalf }: QuestionDto, by?: By): Promise<NoteView> {
+    return this.say(caller, requestId, { kind: 'question', question, coversFrom: null, coversTo: null, persons: null }, onBehalf, by);
+  }
+
+  propose(caller: Caller, requestId: string, { coversFrom, coversTo, persons, onBehalf }: CounterOfferDto, by?: By): Promise<NoteView> {
+    checkDays({ coversFrom, coversTo });
+    return this.say(caller, requestId, { kind: 'counter-offer', question: null, coversFrom, coversTo, persons }, onBehalf, by);
+  }
+
+  private say(caller: Caller, requestId: string, said: Said, onBehalf: QuestionDto['onBehalf'], by?: By): Promise<NoteView> {
+    const whose = answering(caller, onBehalf);
+    return this.transactions.answer(caller, async (tx) => {
+      const [each] = (await this.cases.lockFor(tx, [requestId.toLowerCase()])).values();
+      const at = this.clock.now();
+      const offer = each === undefined ? null : answerableOffer(each.offers, whose);
+      if (each === undefined || offer === null) throw notFound();
+      if (!isAnswerable(offer)) throw new Problem('already-covered', 409, 'This partner has answered already.');
+      // It may become a promise of all that is asked now.
+      if (said.kind === 'counter-offer') await refuseSuperseded(tx, this.cases, each, requestId);
+      if ((await openNotes(tx, offer.offerId)) >= MOST_OPEN)
+        throw new Problem('too-many-open', 409, 'Earlier questions wait for an answer.');
+      const noteId = newId();
+      const { caseRef, authority, need } = each;
+      const channel = by?.channel ?? onBehalf?.channel ?? 'account';
+      const { userId: askedBy, organisation, person } = caller;
+      const told =
+        onBehalf === undefined ? null : { said: onBehalf, recorder: { organisation, ...(person === undefined ? {} : { person }) } };
+      const asked = { offerId: offer.offerId, caseRef, requestId: each.requestId, askedBy, channel, onBehalf: told };
+      await insertNote(tx, { ...said, ...asked, noteId }, at);
+      await by?.with?.(tx);
+      const audience = [{ role: 'officer', organisation: authority }];
+      const attention = {
+        code: 'AL-09',
+        severity: 'warning',
+        caseRef,
+        authority,
+        country: need.country,
+        audience,
+        reasons: [said.kind],
+      } as const;
+      await this.outbox.add(tx, [attentionRaised({ ...attention, dedupeKey: noteKey(noteId) }, at)]);
+      await this.audit(tx, caller, each, { noteId, kind: said.kind }, at);
+      return { noteId };
+    });
+  }
+
+  /** What partners asked and proposed, for the authority of the case. */
+  list(caller: Caller, requestId: string): Promise<NoteList> {
+    return this.transactions.run(caller, async (tx) => {
+      // Without a lock: whoever looks keeps nobody waiting.
+      const caseRef = await caseOfAuthority(tx, requestId, caller.organisation);
+      if (caseRef === undefined) throw notFound();
+      const notes = await notesOfCase(tx, caseRef);
+      const detail = { purpose: purposeOf(caller.roles), supportRequestId: requestId, part: 'notes' };
+      await recordAudit(tx, { action: 'support-request.read', caller, subject: caseRef, detail }, this.clock.now());
+      return { items: notes.map(({ offerId: _, ...note }) => note), conditions: await asSystem(tx, () => conditionsOf(tx, caseRef)) };
+    });
+  }
+
+  /** The partner reads the answer in the same thread and in a letter; its time to answer begins again. */
+  answer(caller: Caller, requestId: string, noteId: string, { answer }: NoteAnswerDto): Promise<NoteView> {
+    return this.transactions.answer(caller, async (tx) => {
+      const each = await this.ofAuthority(tx, caller, requestId);
+      const at = this.clock.now();
+      const note = (await notesOfCase(tx, each.caseRef)).find((found) => found.noteId === noteId.toLowerCase());
+      if (note === undefined) throw notFound();
+      if (note.state !== 'open') throw new Problem('already-answered', 409, 'This was answered already.');
+      if (!isAnswerTo(note.kind, answer)) {
+        throw new Problem(
+          'wrong-answer',
+          409,
+          'A question is answered with yes, no or not-known, a counter-offer with accepted or refused.',
+        );
+      }
+      await answerNote(tx, note.noteId, answer, caller.userId, at);
+      await this.outbox.add(tx, [attentionCleared(noteKey(note.noteId), at)]);
+      const offer = each.offers.find((asked) => asked.offerId === note.offerId);
+      if (offer !== undefined && isAnswerable(offer)) await this.tell(tx, offer, at);
+      await this.audit(tx, caller, each, { noteId: note.noteId, answer }, at);
+      return { noteId: note.noteId };
+    });
+  }
+
+  private async tell(tx: Tx, offer: OfferRow, at: Date): Promise<void> {
+    await this.cases.renew(tx, offer, at);
+    await this.cases.write(tx, [offer.offerId], 'answer', at);
+  }
+
+  /**
+   * An accepted counter-offer is a promise: when the authority has revised the case to its days and people, it is confirmed without
+   * asking the partner again, if the places are there; what a liaison heard awaits the call-back of a second person, as every yes
+   * does that was told so. Otherwise it lapses, and the partner has its open offer. Returns how many.
+   */
+  async honour(portions: Portions): Promise<number> {
+    const due = await this.transactions.run(SYSTEM, (tx) =>
+      portions.take(DUE_BATCH, (portion) => honourable(tx, dayOf(this.clock.now()), portion)),
+    );
+    for (const each of due) {
+      const state = each.fits && (await this.confirm(each)) ? 'honoured' : 'lapsed';
+      await this.transactions.run(SYSTEM, (tx) => endNote(tx, each.noteId, state));
+    }
+    return due.length;
+  }
+
+  private async confirm({
+    requestId,
+    organisation,
+    askedBy,
+    channel,
+    onBehalf,
+    services,
+    coversFrom,
+    coversTo,
+    noteId,
+  }: Honourable): Promise<boolean> {
+    const by = { issuer: '', userId: askedBy, name: '' };
+    const caller: Caller =
+      onBehalf === null
+        ? { ...by, organisation, roles: ['partner-coordinator'] }
+        : { ...by, ...onBehalf.recorder, roles: ['partner-liaison'] };
+    const dto = { services: [...services], coversFrom, coversTo, ...(onBehalf === null ? {} : { onBehalf: onBehalf.said }) };
+    try {
+      await this.confirmations.confirm(caller, requestId, dto, channel);
+      return true;
+    } catch (error) {
+      if (!(error instanceof Problem) || error.status >= 500) throw error;
+      this.logger.log({ noteId, problem: error.slug }, 'an accepted counter-offer cannot be kept any more');
+      return false;
+    }
+  }
+
+  private async ofAuthority(tx: Tx, caller: Caller, requestId: string): Promise<SupportCase> {
+    const [each] = (await this.cases.lockFor(tx, [requestId.toLowerCase()])).values();
+    if (each === undefined || each.authority !== caller.organisation) throw notFound();
+    return each;
+  }
+
+  private audit(tx: Tx, caller: Caller, { caseRef, requestId }: SupportCase, detail: Record<string, unknown>, at: Date): Promise<void> {
+    const action = 'answer' in detail ? 'support-request.settle' : 'support-request.ask';
+    return recordAudit(tx, { action, caller, subject: caseRef, detail: { supportRequestId: requestId, ...detail } }, at);
+  }
+}
