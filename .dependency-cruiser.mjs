@@ -8,6 +8,7 @@ const ROLES =
 const LAYERS = {
   console: ['shared', 'countries', 'cases', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
   intake: ['rules', 'vault', 'person', 'case', 'registration', 'documents', 'decision', 'travel', 'casework', 'oversight', 'privacy'],
+  'reintegration-partner': ['catalogue', 'matching', 'support', 'directory', 'links', 'maintenance'],
 };
 
 /** A layer imports only itself and the layers below it; every top-level folder is a layer. */

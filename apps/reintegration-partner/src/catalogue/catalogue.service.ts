@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { FactsOnRecord, ServiceCode } from '@safeguard/contracts';
 import type { Heads, NeededService } from './need/support-need.js';
-import type { ServiceTerms } from '../matching/suitability.js';
+import type { ServiceTerms } from './service-catalogue.js';
 import { loadCatalogue } from './catalogue.loader.js';
 import { evidenceOf, requiredServices } from './required-services.js';
 import { unitsOf } from './service-catalogue.js';

@@ -20,7 +20,7 @@ import type { LinkAnswer } from './answer-form.js';
 import { AnswerLinks } from './answer-links.service.js';
 import { answerPage, promisePage, saidPage, shownOfPromise, supersededPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
-import { CountLinkService } from './capacity-link.service.js';
+import { CapacityLinkService } from './capacity-link.service.js';
 import type { Journey } from './journey.js';
 import { hasRaised, noteOpened, readLetter, useLetter } from './stored-letter.queries.js';
 import type { LetterOnRecord } from './stored-letter.queries.js';
@@ -75,7 +75,7 @@ export class AnswerLinkService {
     private readonly concerns: ConcernService,
     private readonly cases: SupportCaseService,
     private readonly notes: NoteService,
-    private readonly counts: CountLinkService,
+    private readonly counts: CapacityLinkService,
     private readonly clock: Clock,
   ) {}
 

@@ -14,7 +14,10 @@ export interface Counted {
 }
 
 /** Asks whether the free places are still as they were said. Of people it holds nothing. */
-export function countLetter(language: Language, token: string): { readonly subject: string; readonly text: string; readonly html: string } {
+export function capacityLetter(
+  language: Language,
+  token: string,
+): { readonly subject: string; readonly text: string; readonly html: string } {
   const { count, secret } = TEXTS[language];
   const link = `{application}/api/answers/${token}`;
   const content = html`<p>${count.asked}</p>

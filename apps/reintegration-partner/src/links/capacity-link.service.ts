@@ -11,13 +11,13 @@ import { TEXTS } from './all-texts.js';
 import { AnswerLinks } from './answer-links.service.js';
 import { saidPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
-import { countLetter, countPage, shownOf } from './capacity-letter.js';
+import { capacityLetter, countPage, shownOf } from './capacity-letter.js';
 import { readCountQuestion } from './capacity-link.queries.js';
 import type { CountQuestion } from './capacity-link.queries.js';
 
 /** "Are your places still free?", asked by letter and answered without an account. The link answers one question, once. */
 @Injectable()
-export class CountLinkService {
+export class CapacityLinkService {
   constructor(
     private readonly transactions: Transactions,
     private readonly capacity: CapacityService,
@@ -30,7 +30,7 @@ export class CountLinkService {
     const question = await this.questionOf(tx, letterId);
     if (question === undefined || question.address === null) return undefined;
     const language = firstOfOurs(question.languages) ?? 'en';
-    const said = countLetter(language, this.links.tokenOf(letterId));
+    const said = capacityLetter(language, this.links.tokenOf(letterId));
     return Object.assign(new LetterText(), { wanted: true, address: question.address, language, ...said });
   }
 

@@ -5,7 +5,7 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { SupportRequestService } from '../support/support-request/support-request.service.js';
 import { AnswerLinks } from './answer-links.service.js';
-import { CountLinkService } from './capacity-link.service.js';
+import { CapacityLinkService } from './capacity-link.service.js';
 import { readLetter } from './stored-letter.queries.js';
 import { letterText } from './letter-text.js';
 
@@ -18,7 +18,7 @@ export class LetterService {
     private readonly transactions: Transactions,
     private readonly requests: SupportRequestService,
     private readonly links: AnswerLinks,
-    private readonly counts: CountLinkService,
+    private readonly counts: CapacityLinkService,
     private readonly clock: Clock,
   ) {}
 

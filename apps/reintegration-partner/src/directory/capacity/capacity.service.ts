@@ -21,7 +21,7 @@ import {
 } from './capacity.queries.js';
 import type { CountedService } from './capacity.queries.js';
 import { monthsOf } from '../../matching/free-days.js';
-import { DoubtService } from '../../support/support-request/reaffirmation.service.js';
+import { ReaffirmationService } from '../../support/support-request/reaffirmation.service.js';
 
 /** Days that are set at once. */
 const MOST_DAYS = 92;
@@ -39,7 +39,7 @@ export class CapacityService {
     private readonly transactions: Transactions,
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
-    private readonly doubts: DoubtService,
+    private readonly doubts: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 

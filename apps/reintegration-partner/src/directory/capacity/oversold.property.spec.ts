@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { EIGHT, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
 import { AnswerService } from '../../support/confirmation/answer.service.js';
 import { ConfirmationService } from '../../support/confirmation/confirmation.service.js';
-import { StandingService } from '../../support/confirmation/freshness-check.service.js';
+import { FreshnessCheckService } from '../../support/confirmation/freshness-check.service.js';
 import { ReturnEventService } from '../../support/return-event/return-event.service.js';
 import { IntakeFactsService } from '../../support/support-request/intake-facts.service.js';
 import { CapacityService } from './capacity.service.js';
@@ -252,7 +252,7 @@ class World {
     );
     const confirmationIds = standing.map(({ id }) => id);
     const question = messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds });
-    if (!(await service.app.get(StandingService).answer(question)).stands) return;
+    if (!(await service.app.get(FreshnessCheckService).answer(question)).stands) return;
     await service.db.query(
       'INSERT INTO relied_on VALUES ($1, $2, $3) ON CONFLICT (case_ref) DO UPDATE SET revision = $2, confirmations = $3',
       [caseRef, revision, confirmationIds],

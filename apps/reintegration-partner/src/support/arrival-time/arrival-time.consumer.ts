@@ -3,13 +3,13 @@ import { EventPattern, Payload } from '@nestjs/microservices';
 import { ReturnHourChanged } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
-import { ArrivalHourService } from './arrival-time.service.js';
+import { ArrivalTimeService } from './arrival-time.service.js';
 
 @Controller()
-export class ArrivalHourConsumer {
+export class ArrivalTimeConsumer {
   constructor(
     private readonly inbox: Inbox,
-    private readonly hours: ArrivalHourService,
+    private readonly hours: ArrivalTimeService,
   ) {}
 
   @EventPattern<string>(ReturnHourChanged.type)

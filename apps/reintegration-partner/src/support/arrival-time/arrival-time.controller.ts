@@ -5,12 +5,12 @@ import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ArrivalHourView, HourAnswerDto } from './arrival-time.dto.js';
-import { ArrivalHourService } from './arrival-time.service.js';
+import { ArrivalTimeService } from './arrival-time.service.js';
 
 @ApiTags('support requests')
 @Controller('api/support-requests/:id/arrival-hour')
 export class ArrivalHourController {
-  constructor(private readonly hours: ArrivalHourService) {}
+  constructor(private readonly hours: ArrivalTimeService) {}
 
   /** The leading partner will be there at the hour of arrival, or cannot; nobody leaves before it has said yes. */
   @Post()

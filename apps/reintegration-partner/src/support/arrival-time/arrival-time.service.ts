@@ -58,7 +58,7 @@ interface About {
  * nor for the first one where its yes has conditions, or that of another partner has some about the hour.
  */
 @Injectable()
-export class ArrivalHourService {
+export class ArrivalTimeService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,

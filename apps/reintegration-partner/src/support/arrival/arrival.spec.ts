@@ -24,7 +24,7 @@ import { newId, Portions } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { whileBroken } from '../../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../../test/harness.js';
-import { StandingService } from '../confirmation/freshness-check.service.js';
+import { FreshnessCheckService } from '../confirmation/freshness-check.service.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import { IntakeFactsService } from '../support-request/intake-facts.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
@@ -66,7 +66,7 @@ const alarm = (caseRef: string, code: string, severity?: string) =>
 /** What the live answer about a related case names. */
 const liveAnswer = (caseRef: string) => {
   const question = messageOf(SupportStandingQuestion, { caseRef: newId(), revision: 1, confirmationIds: [], related: [caseRef] });
-  return service.app.get(StandingService).answer(question);
+  return service.app.get(FreshnessCheckService).answer(question);
 };
 const lastDanger = async (caseRef: string) => (await liveAnswer(caseRef)).dangers?.[0]?.version;
 

@@ -8,7 +8,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
-import { ArrivalHourService } from '../arrival-time/arrival-time.service.js';
+import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
@@ -65,7 +65,7 @@ export class AnswerService {
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
     private readonly catalogues: CatalogueService,
-    private readonly hours: ArrivalHourService,
+    private readonly hours: ArrivalTimeService,
     private readonly outbox: Outbox,
     private readonly eyes: OtherEyes,
     private readonly clock: Clock,

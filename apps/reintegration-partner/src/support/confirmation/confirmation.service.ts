@@ -10,7 +10,7 @@ import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import type { Candidate } from '../../matching/candidate.js';
 import { lastingObstacles } from '../../matching/continued-eligibility.js';
 import { partnerObstacles } from '../../matching/partner-eligibility.js';
-import { ArrivalHourService } from '../arrival-time/arrival-time.service.js';
+import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { isSameNeed } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
@@ -63,7 +63,7 @@ export class ConfirmationService {
     private readonly cases: SupportCaseService,
     private readonly directory: PartnerDirectory,
     private readonly catalogues: CatalogueService,
-    private readonly hours: ArrivalHourService,
+    private readonly hours: ArrivalTimeService,
     private readonly clock: Clock,
   ) {}
 

@@ -34,7 +34,7 @@ import pg from 'pg';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../../test/harness.js';
 import { CapacityService } from '../../directory/capacity/capacity.service.js';
 import { PartnerNameConsumer } from '../../directory/partner/partner-name.consumer.js';
-import { StandingService } from './freshness-check.service.js';
+import { FreshnessCheckService } from './freshness-check.service.js';
 import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
 
 let service: PartnerHarness;
@@ -935,7 +935,9 @@ describe('does this confirmation still stand', () => {
 
   const firstWordOfAnother = () => service.rows(`UPDATE partner SET checked_by = 'another' WHERE status = 'suspended'`);
   const outOf = async (caseRef: string, related: string[] = [], papers: object = { issuersNamed: true }) =>
-    (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [], related, ...papers })).partnersOut?.sort();
+    (
+      await service.app.get(FreshnessCheckService).answer({ caseRef, revision: 1, confirmationIds: [], related, ...papers })
+    ).partnersOut?.sort();
 
   test('names a suspended partner that had promised on another file of hers: its papers may have been filed again', async () => {
     const { message: first, partnerId } = await confirmed();
@@ -982,7 +984,8 @@ describe('does this confirmation still stand', () => {
     const [{ partnerId }, message] = [await service.partner('ngo-harbour'), facts()];
     const { requestId } = await service.requested(message);
     const { caseRef } = message;
-    const lastOut = async () => (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [] })).lastOutAt;
+    const lastOut = async () =>
+      (await service.app.get(FreshnessCheckService).answer({ caseRef, revision: 1, confirmationIds: [] })).lastOutAt;
     let version = 0;
     const change = async (body: object) => {
       service.clock.advance({ minutes: 1 });

@@ -3,7 +3,7 @@ import { dayOf, SupportStandingAnswer } from '@safeguard/contracts';
 import type { SupportStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { ArrivalHourService } from '../arrival-time/arrival-time.service.js';
+import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { BarredPartnerService } from '../partner-search/barred-partner.service.js';
 import { promiseObstacles } from '../../matching/continued-eligibility.js';
 import { partnerObstacles } from '../../matching/partner-eligibility.js';
@@ -16,12 +16,12 @@ import { standingReasons } from './freshness-check.js';
 
 /** Answers from what is committed now; what commits after the answer is told by a message and suspends (design 10, ruling 16). */
 @Injectable()
-export class StandingService {
+export class FreshnessCheckService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
     private readonly directory: PartnerDirectory,
-    private readonly hours: ArrivalHourService,
+    private readonly hours: ArrivalTimeService,
     private readonly barring: BarredPartnerService,
     private readonly conditions: AuthorityConditionsService,
     private readonly clock: Clock,

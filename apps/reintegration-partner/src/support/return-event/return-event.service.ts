@@ -4,14 +4,14 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
-import { ArrivalHourService } from '../arrival-time/arrival-time.service.js';
+import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { hasLeftOutside } from '../../catalogue/need/support-need.js';
 import { MovedDatesService } from '../support-request/moved-dates.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 import { TracingEndService } from '../support-request/tracing-end.service.js';
-import { DoubtService } from '../support-request/reaffirmation.service.js';
+import { ReaffirmationService } from '../support-request/reaffirmation.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import { newestOfEachCase } from './newest-of-each-case.js';
 
@@ -32,9 +32,9 @@ export class ReturnEventService {
     private readonly arrivals: ArrivalService,
     private readonly followUps: FollowUpPlanService,
     private readonly movedDates: MovedDatesService,
-    private readonly hours: ArrivalHourService,
+    private readonly hours: ArrivalTimeService,
     private readonly tracing: TracingEndService,
-    private readonly doubts: DoubtService,
+    private readonly doubts: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 

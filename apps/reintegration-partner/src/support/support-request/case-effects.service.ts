@@ -13,7 +13,7 @@ import { effectsOf } from './case-effects.js';
 import type { Effects, HandedOver, OfferSettled, Step } from './case-effects.js';
 import { endConfirmations, hoursAskedOf, lostAbroad, moveValidity } from './confirmation-ending.queries.js';
 import { noteDestinations } from './destination.queries.js';
-import { leftAlone } from './no-lead-alert.js';
+import { noLeadAlerts } from './no-lead-alert.js';
 import { insertLetters, letterDue } from './letter.queries.js';
 import { settleOffers, writeOffers } from './offer.queries.js';
 import { partnersAsked } from './plan-request.js';
@@ -81,7 +81,7 @@ export class CaseEffectsService {
       ...over.map(({ noteId }) => attentionCleared(noteKey(noteId), at)),
       ...unanswered.map(({ confirmationId, arrivesAt }) => attentionCleared(hourAskedKey(confirmationId, arrivesAt), at)),
       ...madeGood.map(({ confirmationId }) => attentionCleared(furtherLossKey(confirmationId), at)),
-      ...leftAlone(steps, effects.lost, handed, at),
+      ...noLeadAlerts(steps, effects.lost, handed, at),
       ...nobody,
       ...letters.map(letterDue),
     ]);

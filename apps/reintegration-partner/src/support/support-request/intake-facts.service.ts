@@ -22,7 +22,7 @@ import { SupportCaseService } from './support-case.service.js';
 import { insertRequests, noteChoices, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
-import { DoubtService } from './reaffirmation.service.js';
+import { ReaffirmationService } from './reaffirmation.service.js';
 import { mayNotSuit } from './coverage.js';
 import { isAwaitedTooLate } from './validity.js';
 import type { Doubted } from './reaffirmation.queries.js';
@@ -40,7 +40,7 @@ export class IntakeFactsService {
     private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
     private readonly tracing: TracingEndService,
-    private readonly doubts: DoubtService,
+    private readonly doubts: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 

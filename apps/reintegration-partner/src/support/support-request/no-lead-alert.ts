@@ -6,7 +6,7 @@ import { aloneKey, attentionCleared, attentionRaised } from './support-messages.
  * Somebody abroad whose partner must not come near them any more has nobody until another one takes over: people are told, also those
  * who know already that support was lost. Not where that loss is told at this moment.
  */
-export function leftAlone(steps: readonly Step[], lost: readonly string[], handed: readonly HandedOver[], at: Date): object[] {
+export function noLeadAlerts(steps: readonly Step[], lost: readonly string[], handed: readonly HandedOver[], at: Date): object[] {
   return handed.flatMap(({ caseRef, from, to }) => {
     if (to !== null) return from === null ? [attentionCleared(aloneKey(caseRef), at)] : [];
     const of = steps.find((step) => step.of.caseRef === caseRef)?.of;

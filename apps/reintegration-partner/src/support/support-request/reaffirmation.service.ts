@@ -17,7 +17,7 @@ import { answersIn, attentionRaised, doubtKey } from './support-messages.js';
  * lapses. Whoever has left keeps it, answered or not: nobody else is there in time.
  */
 @Injectable()
-export class DoubtService {
+export class ReaffirmationService {
   constructor(
     private readonly cases: SupportCaseService,
     private readonly catalogues: CatalogueService,

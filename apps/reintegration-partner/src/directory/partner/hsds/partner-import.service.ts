@@ -15,7 +15,7 @@ import { HSDS } from './exchanged-partner.js';
 import { exchangedPartners, readKnown, writeDirectory } from './partner-import.queries.js';
 import { MOST_ORGANIZATIONS } from './read-organizations.js';
 import { writeOrganization } from './write-organization.js';
-import { DoubtService } from '../../../support/support-request/reaffirmation.service.js';
+import { ReaffirmationService } from '../../../support/support-request/reaffirmation.service.js';
 import { PartnerImport } from './partner-import.entity.js';
 
 const EXPORT_PAGE = 100;
@@ -36,7 +36,7 @@ export class PartnerImportService {
 
   constructor(
     private readonly transactions: Transactions,
-    private readonly doubts: DoubtService,
+    private readonly doubts: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 
