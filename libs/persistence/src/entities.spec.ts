@@ -1,4 +1,4 @@
-import { entityMismatches, testDatabase } from '@safeguard/testing';
+import { entityMismatches, testDatabase, testSchema } from '@safeguard/testing';
 import { Column, DataSource, Entity, PrimaryColumn } from 'typeorm';
 import { AS_SERVICES_CONNECT } from './preparing-client.js';
 import { Transactions } from './transactions.js';
@@ -20,7 +20,7 @@ let dataSource: DataSource;
 let transactions: Transactions;
 
 beforeAll(async () => {
-  database = await testDatabase('notification', []);
+  database = await testDatabase('notification', testSchema(''));
   const owner = await new DataSource({ type: 'postgres', url: database.ownerUrl }).initialize();
   await owner.query(`
     CREATE TABLE memo (id text PRIMARY KEY, organisation text NOT NULL, tags text[] NOT NULL, read_at timestamptz);
