@@ -26,12 +26,13 @@ export class RecipientService {
     }
     return this.transactions.answer(caller, async (tx) => {
       const known = await lockRecipient(tx, caller);
-      const row = { ...known, ...quietOf(dto), language: dto.language ?? known.language, timeZone: dto.timeZone ?? known.timeZone };
+      const { userId, organisation, quietFrom, quietTo } = known;
+      const [language, timeZone] = [dto.language ?? known.language, dto.timeZone ?? known.timeZone];
+      const row = { userId, organisation, language, timeZone, quietFrom, quietTo, ...quietOf(dto) };
       await tx.getRepository(Recipient).upsert(row, ['userId', 'organisation']);
-      const { userId: subject } = caller;
       await recordAudit(
         tx,
-        { action: 'recipient.change', caller, subject, detail: { changes: changesBetween(known, row) } },
+        { action: 'recipient.change', caller, subject: userId, detail: { changes: changesBetween(known, row) } },
         this.clock.now(),
       );
       return viewOf(row);

@@ -91,7 +91,7 @@ export class WebhookService {
       await tx.getRepository(Webhook).update({ webhookId }, active);
       await this.log.endFailure(tx, webhookId);
       await this.record(tx, caller, 'webhook.activate', row, { changes: changesBetween(row, active) });
-      return this.viewOf({ ...row, ...active });
+      return this.viewOf(Object.assign(row, active));
     });
   }
 

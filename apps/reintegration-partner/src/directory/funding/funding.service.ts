@@ -26,7 +26,8 @@ export class FundingService {
       const key = { authority: caller.organisation, country: terms.country ?? '' };
       const funding = tx.getRepository(FundingTerms);
       const before = await funding.findOneBy(key);
-      await funding.upsert({ ...terms, ...key, updatedAt: at }, ['authority', 'country']);
+      const { payer, currency, most, months, paidWithinDays } = terms;
+      await funding.upsert({ ...key, payer, currency, most, months, paidWithinDays, updatedAt: at }, ['authority', 'country']);
       const detail = { country: terms.country ?? null, changes: changesBetween(before === null ? {} : viewOf(before), terms) };
       await recordAudit(tx, { action: 'funding.write', caller, subject: caller.organisation, detail }, at);
       return terms;
