@@ -40,10 +40,10 @@ export class ConsoleInBrowser {
     readonly complaints: string[] = [],
   ) {}
 
-  static async start(): Promise<ConsoleInBrowser> {
+  static async start(environment: Record<string, string> = {}): Promise<ConsoleInBrowser> {
     const { executablePath, env } = await found();
     const [mesh, browser] = await Promise.all([
-      Mesh.start({ signIn: true }),
+      Mesh.start({ signIn: true, environment }),
       chromium.launch({ executablePath, args: [...QUIET, FOR_SHORT_LIVES], env: { ...process.env, ...env } }),
     ]);
     return new ConsoleInBrowser(mesh, browser);

@@ -112,6 +112,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/countries/{code}/region-overrides/{overrideId}/end': ['region-override.ask-end', 'region-override.end'],
   'POST /api/countries/{code}/region-overrides/{overrideId}/keeping': ['region-override.keep'],
   'POST /api/readiness/checks': ['indicator.enter', 'country-event.record'],
+  'POST /api/readiness/edition-confirmations': ['edition.ask-extension', 'edition.extend'],
   'POST /api/country-events': ['country-event.record'],
   'POST /api/country-events/preview': ['country-event.preview'],
   'POST /api/country-events/{eventId}/confirmation': ['country-event.confirm'],

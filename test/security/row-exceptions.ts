@@ -24,6 +24,7 @@ const READ_BY_ALL: Readonly<Record<string, string>> = {
   'country-risk.indicator_import': WORLD,
   'country-risk.indicator_import_job': WORLD,
   'country-risk.indicator_value': WORLD,
+  'country-risk.edition_extension': WORLD,
   'country-risk.flag_entry': WORLD,
   'country-risk.reported_event': WORLD,
   'country-risk.region_override': WORLD,
@@ -66,6 +67,7 @@ const ADDRESSED: Readonly<Record<string, Addressed>> = {
     reads: [...ALERTS, 'reviewed_return'],
     writes: [
       ...['country_profile', 'profile_version', 'indicator_import', 'indicator_import_job', 'indicator_value', 'flag_entry'],
+      'edition_extension',
       ...['reported_event', 'region_override', 'region_note', 'region_note_retraction'],
     ],
   },

@@ -13,6 +13,7 @@ import type imports from './cases/imports/strings/en.json';
 import type journey from './cases/journey/strings/en.json';
 import type messages from './shared/messages/strings/en.json';
 import type papers from './cases/papers/strings/en.json';
+import type readiness from './countries/readiness/strings/en.json';
 import type reasons from '../../../libs/contracts/src/vocabulary/strings/reasons/en.json';
 import type refusals from './shared/refusals/strings/en.json';
 import type officer from './cases/officer/strings/en.json';
@@ -51,6 +52,7 @@ interface Catalogues {
   journey: typeof journey;
   messages: typeof messages;
   papers: typeof papers;
+  readiness: typeof readiness;
   reasons: typeof reasons;
   officer: typeof officer;
   offer: typeof offer;

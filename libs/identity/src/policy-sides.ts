@@ -158,6 +158,12 @@ export const SEPARATIONS: readonly Separation[] = [
     problem: 'second-analyst',
   },
   {
+    acts: ['indicator.import'],
+    than: ['to extend an annual edition, who first confirmed that it is still the newest'],
+    guard: 'edition_extension_second',
+    problem: 'second-analyst',
+  },
+  {
     acts: ['account.invite'],
     than: ['for an invitation that a second operator releases, who sent it'],
     guard: 'invitation_released_by_another',

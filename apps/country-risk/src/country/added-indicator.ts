@@ -1,6 +1,5 @@
-import { levelOfValue, worst } from './dimension-level.js';
+import { levelOfValue, valueStaleOn, worst } from './dimension-level.js';
 import type { AddedRule, IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
-import { staleOn } from './staleness.js';
 
 /** An added indicator's rule, and whether its publisher is active. */
 export interface AddedIndicator {
@@ -26,7 +25,7 @@ export function raisedByAdded(dimension: ReadDimension, values: readonly Indicat
   const added = values.flatMap((value): ReadIndicator[] => {
     const rule = value.addedRule;
     if (rule?.dimension !== dimension.code) return [];
-    const ends = staleOn(value.referenceEnd, rule.staleAfterMonths);
+    const ends = valueStaleOn(value, rule.staleAfterMonths);
     const fresh = today < ends;
     return [{ value, rule, staleOn: ends, fresh, level: fresh ? levelOfValue(rule, value.value) : null }];
   });

@@ -7,7 +7,7 @@ import { indicatorsOf } from './added-indicator.js';
 import { awaitedFromAnalyst, CHECK_NAMES, VERIFIED_FLAGS } from './checks.js';
 import type { AwaitedFromAnalyst, Check, VerifiedFlag } from './checks.js';
 import { ORIGINS } from './dimension-level.js';
-import type { IndicatorValue, Origin } from './dimension-level.js';
+import type { EditionExtension, IndicatorValue, Origin } from './dimension-level.js';
 import { originShown } from './invented-values.js';
 import type { LevelChange } from './level-history.js';
 import { aged, wouldLower } from './profile.js';
@@ -34,6 +34,11 @@ class CountryListItem {
 export class CountryListView {
   @ApiProperty({ type: [CountryListItem] }) items!: CountryListItem[];
 }
+export class EditionExtensionView implements EditionExtension {
+  @ApiProperty({ description: 'Months added in total: 3, 6, 9 or 12' }) months!: number;
+  @ApiProperty({ format: 'date' }) confirmedOn!: string;
+  @ApiProperty({ description: 'Where the first analyst checked for a newer edition' }) source!: string;
+}
 class IndicatorView implements Omit<IndicatorValue, 'origin'> {
   @ApiProperty() indicator!: string;
   @ApiProperty() title!: string;
@@ -53,6 +58,8 @@ class IndicatorView implements Omit<IndicatorValue, 'origin'> {
   @ApiProperty() ageDays!: number;
   @ApiProperty({ format: 'date', description: 'First day on which it is no longer used' }) staleOn!: string;
   @ApiProperty() fresh!: boolean;
+  @ApiProperty({ type: EditionExtensionView, required: false, description: 'Two analysts confirmed that this edition is still the newest' })
+  extension?: EditionExtensionView;
   @ApiProperty() licence!: string;
   @ApiProperty() source!: string;
   @ApiProperty({

@@ -6,6 +6,16 @@ import { staleOn } from './staleness.js';
 export const ORIGINS = ['original', 'transcribed', 'derived'] as const;
 export type Origin = (typeof ORIGINS)[number];
 
+/** Two analysts have confirmed that the edition of a value is still the newest. */
+export interface EditionExtension {
+  /** Added to the indicator's `staleAfterMonths`; the total of all confirmations. */
+  readonly months: number;
+  /** Day of the latest confirmation. */
+  readonly confirmedOn: string;
+  /** Where the first analyst checked. */
+  readonly source: string;
+}
+
 /** One value of one indicator, with where it comes from (domain reference 6: every value keeps these). */
 export interface IndicatorValue {
   readonly indicator: string;
@@ -29,6 +39,8 @@ export interface IndicatorValue {
   readonly checksum: string;
   /** Of a region's figure: that of its country which came with it. Older versions of a profile do not say. */
   readonly countryThen?: number;
+  /** Part of the profile version, so older versions and their reviews read as before. */
+  readonly extension?: EditionExtension;
   /** Only of an indicator that analysts added. The profile version holds the rule, because no rulebook does, so that reviews replay. */
   readonly addedRule?: AddedRule;
 }
@@ -53,6 +65,10 @@ export interface ReadDimension {
   /** Indicators that analysts added; absent where there is none. They can only raise `level`. */
   readonly added?: readonly ReadIndicator[];
 }
+
+/** First day on which a value is no longer used, counting any extension of its edition. */
+export const valueStaleOn = ({ referenceEnd, extension }: IndicatorValue, staleAfterMonths: number): string =>
+  staleOn(referenceEnd, staleAfterMonths + (extension?.months ?? 0));
 
 const MILDEST_FIRST: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extreme'];
 export const worst = (levels: readonly KnownLevel[]): KnownLevel | null =>
@@ -103,7 +119,7 @@ export function readDimension(rule: DimensionRule, values: readonly IndicatorVal
   const read = rule.indicators.flatMap((indicator): ReadIndicator[] => {
     const own = values.filter((candidate) => candidate.indicator === indicator.code);
     return own.map((value) => {
-      const ends = staleOn(value.referenceEnd, indicator.staleAfterMonths);
+      const ends = valueStaleOn(value, indicator.staleAfterMonths);
       const fresh = today < ends;
       const level = fresh && indicator.shownOnly !== true ? levelOfValue(indicator, value.value) : null;
       return { value, rule: indicator, staleOn: ends, fresh, level };

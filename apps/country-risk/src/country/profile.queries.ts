@@ -1,6 +1,8 @@
 import type { EvidenceRecord, Tri } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { IndicatorValue, Origin } from './dimension-level.js';
+import { withExtension } from './edition-extension.js';
+import type { ConfirmedExtension } from './edition-extension.js';
 import { DEMONSTRATION } from './invented-values.js';
 import type { DatedProfile } from './level-history.js';
 import type { FlagEntry, ProfileSnapshot, RegionNote } from './profile.js';
@@ -79,11 +81,22 @@ export async function newestIndicators(
      ORDER BY country, region NULLS FIRST, indicator`,
     [countries, DEMONSTRATION, kind === 'invented'],
   );
-  return rows.map(({ countryThen, origin, ...value }) => ({
+  const extensions = await confirmedExtensions(tx);
+  const values = rows.map(({ countryThen, origin, ...value }) => ({
     ...value,
     ...(countryThen === null ? {} : { countryThen }),
     ...(origin === null ? {} : { origin }),
   }));
+  return values.map((value) => withExtension(value, extensions));
+}
+
+/** The longest first. */
+async function confirmedExtensions(tx: Tx): Promise<ConfirmedExtension[]> {
+  return tx.query(
+    `SELECT publisher, edition, reference_end::text AS "referenceEnd", indicators, months, source,
+       (confirmed_at AT TIME ZONE 'UTC')::date::text AS "confirmedOn"
+     FROM edition_extension WHERE confirmed_at IS NOT NULL ORDER BY months DESC, confirmed_at DESC, edition_extension_id`,
+  );
 }
 
 /**

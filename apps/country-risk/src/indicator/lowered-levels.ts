@@ -1,5 +1,6 @@
 import type { IndicatorValue } from '../country/dimension-level.js';
 import { worst } from '../country/dimension-level.js';
+import { isSameEdition } from '../country/edition-extension.js';
 import { isInvented } from '../country/invented-values.js';
 import { ELSEWHERE } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
@@ -31,7 +32,10 @@ export function loweredLevels(
   const newest = new Map<string, IndicatorValue>();
   for (const value of [...indicators, ...values]) {
     const known = newest.get(keyOf(value));
-    if (known === undefined || isInvented(known) || value.referenceEnd >= known.referenceEnd) newest.set(keyOf(value), value);
+    // A corrected value of an extended edition counts as long as the value that it replaces.
+    const extended = known?.extension !== undefined && isSameEdition(known, value) ? { extension: known.extension } : {};
+    if (known === undefined || isInvented(known) || value.referenceEnd >= known.referenceEnd)
+      newest.set(keyOf(value), { ...value, ...extended });
   }
   const next = [...newest.values()];
   const loweredIn = (region: string | null): LoweredLevel[] => {

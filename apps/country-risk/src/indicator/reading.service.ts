@@ -4,8 +4,8 @@ import { dayOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CountryRiskConfig } from '../country-risk.config.js';
+import { valueStaleOn } from '../country/dimension-level.js';
 import { isInvented } from '../country/invented-values.js';
-import { staleOn } from '../country/staleness.js';
 import { ProfileService } from '../country/profile.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { refused } from './import-format.js';
@@ -55,8 +55,7 @@ export class ReadingService {
       for (const [country, snapshot] of values) {
         const value = snapshot.indicators.find((one) => one.indicator === counted && one.region === null);
         const months = indicators.get(counted)?.staleAfterMonths ?? 0;
-        if (typeof value?.value === 'number' && today < staleOn(value.referenceEnd, months))
-          onFile.set(`${counted} ${country}`, value.value);
+        if (typeof value?.value === 'number' && today < valueStaleOn(value, months)) onFile.set(`${counted} ${country}`, value.value);
       }
     }
     const hash = createHash('sha256');

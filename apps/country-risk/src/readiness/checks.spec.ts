@@ -1,11 +1,12 @@
+import { dayOf } from '@safeguard/contracts';
 import type { RiskReviewCompleted } from '@safeguard/contracts';
-import { until } from '@safeguard/testing';
+import { baselineEvidence, baselineWindow, until } from '@safeguard/testing';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import type { ReadinessView } from './readiness.dto.js';
 
 let service: RunningService;
 beforeAll(async () => {
-  service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false' });
+  service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false', COUNTRY_RISK_SNAPSHOT: 'true' });
 }, 60_000);
 afterAll(() => service.stop());
 
@@ -23,7 +24,7 @@ const awaited = async (code: string) =>
 const openOf = ({ safeguards }: RiskReviewCompleted) => safeguards.filter(({ status }) => status === 'open').map(({ code }) => code);
 const TO_MOLDOVA = { destinationCountry: 'MD', destinationRegion: 'MD-CU' };
 
-test('lists destination and transit countries with open returns first, counted in fives; one form completes them', async () => {
+test('lists destination and transit countries with open returns first, counted in fives; after one form a harmless return to Moldova has no open safeguard', async () => {
   const file = onRecord(TO_MOLDOVA, { transitCountries: ['RO'] });
   const [waiting] = await service.submit([file]);
   expect(openOf(waiting!)).toEqual(expect.arrayContaining(['SG-11', 'SG-14', 'SG-15']));
@@ -39,10 +40,11 @@ test('lists destination and transit countries with open returns first, counted i
 
   expect((await record(['RO', 'MD'])).body).toMatchObject({ changedCountries: ['MD', 'RO'], eventIds: [] });
   const again = await service.reviewOf(file.caseRef, ({ version }) => version === 2);
-  expect(openOf(again).filter((code) => code >= 'SG-11' && code <= 'SG-14')).toEqual([]);
-  expect(await awaited('MD')).toMatchObject({ checks: [], reports: [] });
+  expect(openOf(again)).toEqual([]);
+  expect(again.overallLevel).toBe('standard');
+  expect(await awaited('MD')).toEqual({ checks: [], dimensions: [], reports: [] });
   const moldova = await readinessOf('MD');
-  expect(moldova).toMatchObject({ missingTreaties: 0 });
+  expect(moldova).toMatchObject({ status: 'complete', missingTreaties: 0 });
   expect(moldova.checks[0]).toEqual({
     check: 'conflict',
     status: 'current',
@@ -113,4 +115,18 @@ test('shows a check as expiring for its last two weeks, then as expired', async 
   service.clock.advance({ days: 14 });
   expect(await statusesOf('GE')).toEqual(['expired', 'expired', 'current', 'current', 'current']);
   expect(await awaited('GE')).toMatchObject({ checks: ['conflict', 'disasters'] });
+});
+
+test('a review that would end with a check is replaced as soon as the check is renewed', async () => {
+  await record(['UY']);
+  service.clock.advance({ days: 55 });
+  const today = dayOf(service.clock.now());
+  const dated = { recordedAt: service.clock.now().toISOString(), evidence: baselineEvidence(today), travelWindow: baselineWindow(today) };
+  const file = onRecord({ destinationCountry: 'UY', destinationRegion: 'UY-MO', ...dated });
+  const [before] = await service.submit([file]);
+  expect(before?.validUntil).toBe('2027-03-22T00:00:00.000Z');
+  await record(['UY']);
+  const after = await service.reviewOf(file.caseRef, ({ version }) => version === 2);
+  expect(after.outcomeDigest).toBe(before?.outcomeDigest);
+  expect(after.validUntil > '2027-03-23').toBe(true);
 });

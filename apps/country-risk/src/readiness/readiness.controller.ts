@@ -6,6 +6,8 @@ import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
 import { DestinationChecksDto, RecordedChecksView } from './checks.dto.js';
 import { ChecksService } from './checks.service.js';
+import { EditionConfirmationDto, EditionConfirmationView } from './edition.dto.js';
+import { EditionExtensionService } from './edition-extension.service.js';
 import { ReadinessView } from './readiness.dto.js';
 import { ReadinessService } from './readiness.service.js';
 
@@ -15,14 +17,15 @@ export class ReadinessController {
   constructor(
     private readonly readiness: ReadinessService,
     private readonly checks: ChecksService,
+    private readonly extensions: EditionExtensionService,
   ) {}
 
   /** What is missing or about to expire for each destination. */
   @Get()
   @Allows('indicator.import')
   @ApiOkResponse({ type: ReadinessView })
-  read(): Promise<ReadinessView> {
-    return this.readiness.read();
+  read(@CurrentCaller() caller: Caller): Promise<ReadinessView> {
+    return this.readiness.read(caller);
   }
 
   /** Records checks for one or many destinations, all or nothing. Open returns that they affect are reviewed again. */
@@ -33,5 +36,18 @@ export class ReadinessController {
   @ApiProblems('invalid-fields', 'revision-changed')
   recordChecks(@CurrentCaller() caller: Caller, @Body() form: DestinationChecksDto): Promise<RecordedChecksView> {
     return this.checks.record(caller, form);
+  }
+
+  /**
+   * Confirms that an annual edition is still the newest. When a second analyst does the same within 72 hours, the edition counts three
+   * months longer, twelve in total at most.
+   */
+  @Post('edition-confirmations')
+  @Allows('indicator.import')
+  @Idempotent()
+  @ApiCreatedResponse({ type: EditionConfirmationView })
+  @ApiProblems('invalid-fields', 'second-analyst', 'revision-changed')
+  confirmEdition(@CurrentCaller() caller: Caller, @Body() confirmation: EditionConfirmationDto): Promise<EditionConfirmationView> {
+    return this.extensions.confirm(caller, confirmation);
   }
 }

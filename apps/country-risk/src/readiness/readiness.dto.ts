@@ -5,6 +5,7 @@ import { CHECK_NAMES, VERIFIED_FLAGS } from '../country/checks.js';
 import type { Check, VerifiedFlag } from '../country/checks.js';
 import { FRESHNESS, READINESS } from './destination-readiness.js';
 import type { CheckStatus, DestinationReadiness, DimensionGap, Freshness, Readiness } from './destination-readiness.js';
+import { AnnualEditionView } from './edition.dto.js';
 
 class CheckStatusView implements CheckStatus {
   @ApiProperty({ enum: CHECK_NAMES }) check!: Check;
@@ -42,4 +43,6 @@ export class ReadinessView {
   @ApiProperty({ format: 'date' }) asOf!: string;
   @ApiProperty({ type: [DestinationReadinessView], description: 'Every country; those with open returns first, then by urgency' })
   destinations!: readonly DestinationReadinessView[];
+  @ApiProperty({ type: [AnnualEditionView], description: 'The newest annual editions on file, the first to expire first' })
+  editions!: readonly AnnualEditionView[];
 }

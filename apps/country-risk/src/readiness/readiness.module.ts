@@ -2,14 +2,16 @@ import { Module } from '@nestjs/common';
 import { CountryModule } from '../country/country.module.js';
 import { CountryEventModule } from '../country-event/country-event.module.js';
 import { IndicatorModule } from '../indicator/indicator.module.js';
+import { ReviewModule } from '../review/review.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { ChecksService } from './checks.service.js';
+import { EditionExtensionService } from './edition-extension.service.js';
 import { ReadinessController } from './readiness.controller.js';
 import { ReadinessService } from './readiness.service.js';
 
 @Module({
-  imports: [CountryModule, CountryEventModule, IndicatorModule, RulebookModule],
+  imports: [CountryModule, CountryEventModule, IndicatorModule, ReviewModule, RulebookModule],
   controllers: [ReadinessController],
-  providers: [ChecksService, ReadinessService],
+  providers: [ChecksService, EditionExtensionService, ReadinessService],
 })
 export class ReadinessModule {}

@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { COUNTRIES, dayOf } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { UNKNOWN_DESTINATION } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { byUrgency, destinationReadiness } from './destination-readiness.js';
+import { EditionExtensionService } from './edition-extension.service.js';
 import { openReturnsOfCountries } from './open-returns.queries.js';
 import type { ReadinessView } from './readiness.dto.js';
 
@@ -16,10 +18,11 @@ export class ReadinessService {
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileService,
+    private readonly extensions: EditionExtensionService,
     private readonly clock: Clock,
   ) {}
 
-  async read(): Promise<ReadinessView> {
+  async read(caller: Caller): Promise<ReadinessView> {
     const today = dayOf(this.clock.now());
     return this.transactions.run(SYSTEM, async (tx) => {
       const rulebook = await this.rulebooks.inForce(tx);
@@ -31,7 +34,7 @@ export class ReadinessService {
         const open = returns.get(country) ?? { openReturns: 0, transitReturns: 0 };
         return destinationReadiness({ country, profile, reading }, open, rulebook.content.destination, today);
       });
-      return { asOf: today, destinations: destinations.sort(byUrgency) };
+      return { asOf: today, destinations: destinations.sort(byUrgency), editions: await this.extensions.list(tx, caller) };
     });
   }
 }

@@ -238,6 +238,16 @@ export async function expireReview(tx: Tx, caseRef: string, today: string): Prom
   await tx.query('UPDATE reviewed_return SET ends_on = $2, due_on = $2 WHERE case_ref = $1', [caseRef, today]);
 }
 
+/** Makes open reviews due today that would end on the given day in the given country. They stay valid until they are replaced. */
+export async function bringRenewalForward(tx: Tx, ends: readonly { country: string; day: string }[], today: string): Promise<void> {
+  await tx.query(
+    `UPDATE reviewed_return SET due_on = $3 WHERE case_ref IN (
+       SELECT case_ref FROM reviewed_return WHERE (country, ends_on) IN (SELECT * FROM unnest($1::text[], $2::date[]))
+         AND is_open AND review_id IS NOT NULL AND due_on > $3 ORDER BY case_ref FOR NO KEY UPDATE)`,
+    [ends.map(({ country }) => country), ends.map(({ day }) => day), today],
+  );
+}
+
 export async function countOpenReturns(tx: Tx, country: string): Promise<number> {
   const rows = await tx.query<{ returns: number }[]>('SELECT returns FROM open_returns_to($1)', [[country]]);
   return rows[0]?.returns ?? 0;

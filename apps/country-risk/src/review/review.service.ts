@@ -2,13 +2,14 @@ import { Injectable } from '@nestjs/common';
 import { dayOf, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { FactsOnRecord, ReturnClosed, ReturnDeparted, ReturnReopened, ReturnWithdrawn } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
+import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, roundedUp } from '@safeguard/platform';
 import { AuthorityStates } from '../overlay/authority-states.service.js';
 import { JudgementService } from './judgement.service.js';
 import { completed, makeReview } from './made-review.js';
 import { canonicalCase, reviewCaseOf, routeOf } from './review-case.js';
-import { countOpenReturns, followCases, writeReceived } from './review.queries.js';
+import { bringRenewalForward, countOpenReturns, followCases, writeReceived } from './review.queries.js';
 import type { FollowedCase } from './review.queries.js';
 
 /** T-10: from then on AL-17 asks where somebody is who was not met. */
@@ -89,6 +90,14 @@ export class ReviewService {
       newest.set(caseRef, { caseRef, authority, version, closedAtRevision: isOpen ? null : EVERY_REVISION, journey });
     }
     await followCases(tx, [...newest.values()], dayOf(this.clock.now()));
+  }
+
+  /**
+   * For data that was renewed before it expired. The outcome stays the same, so no profile change replaces these reviews, and they would
+   * still end on the old expiry day.
+   */
+  async renewEndingOn(tx: Tx, ends: readonly { readonly country: string; readonly day: string }[]): Promise<void> {
+    await asSystem(tx, () => bringRenewalForward(tx, ends, dayOf(this.clock.now())));
   }
 
   /** Open returns to a destination, in fives: an analyst sees no cases. */

@@ -34,6 +34,7 @@ import { Stop } from './stop.js';
 import { Support } from './support.js';
 import { Timeline } from './timeline.js';
 import { FailedUploads } from './failed-uploads.js';
+import { WaitingForAnalyst } from './waiting-for-analyst.js';
 
 const Travellers = lazy(() => import('../travellers/travellers.js'));
 const CorrectIdentity = lazy(() => import('../travellers/correct-identity.js'));
@@ -55,6 +56,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
   return (
     <>
       {current.revision > read && <ChangedMeanwhile planned={current} read={read} readOn={readOn} />}
+      <WaitingForAnalyst planned={planned} />
       <CaseVerdict planned={planned} />
       <Steps planned={planned} />
       <LinkedCases planned={planned} />

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { isTypedAbout } from '../../shared/ui/form-state.js';
 import { Failed } from '../../shared/ui/loading.js';
 import { useTitles } from '../../shared/ui/titles.js';
+import { ReviewExtensions } from '../history/review-extensions.js';
 import { useSafeguardOptions } from './missing-evidence.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 import { useSafeguardReasons } from './safeguard-reasons.js';
@@ -67,6 +68,7 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
           {t('safeguards.rest', { satisfied: review.satisfied.length, notApplicable: review.notApplicable.length })}
         </Text>
       </Group>
+      {reasons.data !== undefined && <ReviewExtensions destination={reasons.data.destination} />}
     </section>
   );
 }

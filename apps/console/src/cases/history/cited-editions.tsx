@@ -2,6 +2,7 @@ import { List, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { Destination } from './review-diff.js';
+import { ReviewExtensions } from './review-extensions.js';
 
 /** The editions of country data that a review relied on, once each. Stale values were not relied on. */
 export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
@@ -31,6 +32,7 @@ export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
           </List.Item>
         ))}
       </List>
+      <ReviewExtensions destination={data?.destination ?? {}} />
     </div>
   );
 }

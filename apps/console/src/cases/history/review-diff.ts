@@ -13,6 +13,7 @@ export interface Indicator {
   readonly edition: string;
   readonly licence: string;
   readonly origin?: components['schemas']['IndicatorView']['origin'];
+  readonly extension?: components['schemas']['EditionExtensionView'];
   readonly referencePeriod: string;
   readonly level: string;
   readonly fresh: boolean;

@@ -5,6 +5,7 @@ export const ANALYST: Area = {
   folder: 'analyst',
   roles: ['analyst'],
   screens: [
+    { path: '/readiness', menu: 'menu.readiness', words: ['readiness', 'world'], load: () => import('../readiness/readiness.js') },
     { path: '/events', menu: 'menu.events', load: () => import('./events.js') },
     { path: '/imports', menu: 'menu.imports', load: () => import('./imports.js') },
     { path: '/imports/:importId', load: () => import('./import.js') },

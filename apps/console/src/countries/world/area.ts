@@ -5,6 +5,7 @@ export const WORLD: Area = {
   folder: 'world',
   roles: ['analyst', 'officer', 'senior-officer', 'monitor', 'auditor', 'representative'],
   guide: true,
+  guideFor: { 'guide.readiness': ['analyst'] },
   screens: [
     { path: '/countries', menu: 'menu.countries', load: () => import('./countries.js') },
     { path: '/countries/:code', load: () => import('./country/country.js') },

@@ -7667,6 +7667,53 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/readiness/edition-confirmations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["EditionConfirmationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["EditionConfirmationView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/second-analyst`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns": {
         parameters: {
             query?: never;
@@ -14684,6 +14731,32 @@ export interface components {
             /** Format: uuid */
             groupId: string | null;
         };
+        AnnualEditionView: {
+            publisher: string;
+            edition: string;
+            /** Format: date */
+            referenceEnd: string;
+            indicators: string[];
+            /** @description Number of countries that use it */
+            countries: number;
+            /**
+             * Format: date
+             * @description First day on which it is no longer used
+             */
+            staleOn: string;
+            /**
+             * @description `expiring`: within 60 days
+             * @enum {string}
+             */
+            status: "missing" | "expired" | "expiring" | "current";
+            extension: components["schemas"]["EditionExtensionView"] | null;
+            /** @description What two confirmations would give; null: it cannot be extended today */
+            next: components["schemas"]["NextExtensionView"] | null;
+            /** @description A later edition of this publisher that is on file for other indicators */
+            laterEdition: string | null;
+            /** @description A first confirmation that waits for a second analyst */
+            pending: components["schemas"]["PendingConfirmationView"] | null;
+        };
         AnswerDto: {
             /** @example RF-19 */
             code: string;
@@ -15786,6 +15859,35 @@ export interface components {
             renew: components["schemas"]["EndingEvidenceView"][];
             isAfterWindow: boolean;
         };
+        EditionConfirmationDto: {
+            /** @example US State Department */
+            publisher: string;
+            /** @example TIP Report 2025 */
+            edition: string;
+            /** @example 2025-03-31 */
+            referenceEnd: string;
+            /** @description Where you checked that there is no newer edition */
+            source: string;
+        };
+        EditionConfirmationView: {
+            /** @description Months added in total */
+            months: number;
+            /**
+             * Format: date
+             * @description First day on which the extended edition is no longer used
+             */
+            staleOn: string;
+            /** @description false: it waits for a second analyst */
+            isExtended: boolean;
+        };
+        EditionExtensionView: {
+            /** @description Months added in total: 3, 6, 9 or 12 */
+            months: number;
+            /** Format: date */
+            confirmedOn: string;
+            /** @description Where the first analyst checked for a newer edition */
+            source: string;
+        };
         ElsewhereView: {
             isElsewhere: boolean;
         };
@@ -16481,6 +16583,8 @@ export interface components {
              */
             staleOn: string;
             fresh: boolean;
+            /** @description Two analysts confirmed that this edition is still the newest */
+            extension?: components["schemas"]["EditionExtensionView"];
             licence: string;
             source: string;
             /**
@@ -16880,6 +16984,15 @@ export interface components {
             thresholds: components["schemas"]["ThresholdsDto"];
             /** @description Counted from the end of the period */
             staleAfterMonths: number;
+        };
+        NextExtensionView: {
+            /** @description Months added in total */
+            months: number;
+            /**
+             * Format: date
+             * @description First day on which the extended edition is no longer used
+             */
+            staleOn: string;
         };
         NoteAnswerDto: {
             /** @enum {string} */
@@ -17320,6 +17433,13 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        PendingConfirmationView: {
+            source: string;
+            /** Format: date-time */
+            lapsesAt: string;
+            /** @description Whether the caller gave it */
+            isOwn: boolean;
+        };
         PersonBody: {
             key?: string;
             /** Format: uuid */
@@ -17604,6 +17724,8 @@ export interface components {
             asOf: string;
             /** @description Every country; those with open returns first, then by urgency */
             destinations: components["schemas"]["DestinationReadinessView"][];
+            /** @description The newest annual editions on file, the first to expire first */
+            editions: components["schemas"]["AnnualEditionView"][];
         };
         ReasonView: {
             /** @example maybe(threatsReceived) */

@@ -79,6 +79,11 @@ export function Indicators({ label, indicators }: { readonly label: string; read
                 {t('until', { when: format.day(one.staleOn) })}
               </Text>
             )}
+            {one.extension !== undefined && (
+              <Text size="xs" fw={600}>
+                {t('extended', { span: format.span(one.extension.months, 'month') })}
+              </Text>
+            )}
           </Table.Td>
           <Table.Td lang="en">
             <Source indicator={one} />

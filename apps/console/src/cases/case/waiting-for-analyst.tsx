@@ -1,0 +1,36 @@
+import { lazy, Suspense } from 'react';
+import { WORLD } from '../../countries/world/area.js';
+import { api } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { OVER } from './planned-return.js';
+import type { PlannedReturn } from './planned-return.js';
+
+const WaitingNotice = lazy(async () => ({ default: (await import('../../countries/readiness/waiting-notice.js')).WaitingNotice }));
+
+/** The safeguards that missing country data keeps open. */
+const OF_COUNTRY_DATA = new Set(['SG-11', 'SG-12', 'SG-13', 'SG-14', 'SG-15']);
+/** Progress that leaves the review's outcome unchanged sends no live update. */
+const REFRESHED_EVERY_MS = 60_000;
+
+const known = (fact: unknown): string | undefined => (typeof fact === 'string' && fact !== 'unknown' ? fact : undefined);
+
+/** Says what the case needs from the analyst, from the destination's current profile. */
+export function WaitingForAnalyst({ planned: { state, facts, openSafeguards } }: { readonly planned: PlannedReturn }) {
+  const mayRead = useMe().roles.some((role) => WORLD.roles.includes(role));
+  const [code, region] = [known(facts['destinationCountry']), known(facts['destinationRegion'])];
+  const isHeld = mayRead && code !== undefined && !OVER.has(state) && openSafeguards.some((open) => OF_COUNTRY_DATA.has(open.code));
+  const { data } = api.useQuery(
+    'get',
+    '/api/countries/{code}',
+    { params: { path: { code: code ?? '' }, query: region === undefined ? {} : { region } } },
+    { enabled: isHeld, refetchInterval: REFRESHED_EVERY_MS },
+  );
+  if (!isHeld || data === undefined) return null;
+  const { checks, dimensions, reports } = data.awaitingAnalyst;
+  if (checks.length + dimensions.length + reports.length === 0) return null;
+  return (
+    <Suspense>
+      <WaitingNotice country={code} awaited={data.awaitingAnalyst} />
+    </Suspense>
+  );
+}

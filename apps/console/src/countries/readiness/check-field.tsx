@@ -1,0 +1,133 @@
+import { Alert, Checkbox, Group, List, Paper, Radio, Stack, Text, TextInput, Title } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useFormat } from '../../shared/ui/format.js';
+import { lacksTreaty } from './answers.js';
+import type { Answer, Treaty } from './answers.js';
+import type { Check, CheckStatus, Destination } from './destination.js';
+import { StatusBadge } from './status.js';
+
+const TREATIES = ['palermo-protocol', 'iccpr', 'cat', 'crc', 'cedaw', 'refugee-convention'] as const satisfies readonly Treaty[];
+const FLAG_OF = {
+  conflict: 'crisisEvent',
+  disasters: 'crisisEvent',
+  unhcrPosition: 'nonReturnAdvisory',
+  suspensionOrders: 'returnsSuspended',
+};
+const MOST_URGENT_FIRST = ['missing', 'expired', 'expiring', 'current'] as const satisfies readonly CheckStatus['status'][];
+
+interface Props {
+  readonly check: Check;
+  readonly destinations: readonly Destination[];
+  readonly answer: Answer;
+  /** Whether the analyst has tried to send the form. */
+  readonly isSubmitted: boolean;
+  readonly sourceError: ReactNode;
+  readonly onChange: (answer: Answer) => void;
+}
+
+/** What is on record for this check, which the analyst should know before answering. */
+function useOnRecord(check: Check, destinations: readonly Destination[]): string[] {
+  const { t } = useTranslation(['readiness', 'world']);
+  const format = useFormat();
+  return destinations.flatMap(({ country, events, missingTreaties }) => {
+    const name = format.country(country);
+    if (check === 'treaties')
+      return (missingTreaties ?? 0) > 0
+        ? [`${name} · ${t('world:indicator.missing-treaties')}: ${format.number(missingTreaties ?? 0)}`]
+        : [];
+    return events.filter(({ flag }) => flag === FLAG_OF[check]).map(({ source }) => `${name} · ${t('on-record')}: ${source}`);
+  });
+}
+
+function Treaties({ answer, isSubmitted, onChange }: Pick<Props, 'answer' | 'isSubmitted' | 'onChange'>) {
+  const { t } = useTranslation('readiness');
+  if (answer.choice !== 'not-all')
+    return (
+      <List size="sm" c="dimmed">
+        {TREATIES.map((treaty) => (
+          <List.Item key={treaty}>{t(`treaty.${treaty}`)}</List.Item>
+        ))}
+      </List>
+    );
+  return (
+    <Checkbox.Group
+      label={t('not-party-to')}
+      value={[...answer.notPartyTo]}
+      error={isSubmitted && lacksTreaty(answer) ? t('not-party-to.none') : undefined}
+      onChange={(chosen) => onChange({ ...answer, notPartyTo: TREATIES.filter((treaty) => chosen.includes(treaty)) })}
+    >
+      <Stack gap="xs" my="xs">
+        {TREATIES.map((treaty) => (
+          <Checkbox key={treaty} value={treaty} label={t(`treaty.${treaty}`)} />
+        ))}
+      </Stack>
+    </Checkbox.Group>
+  );
+}
+
+/** One check: its question, the answer and its source. */
+export function CheckField(props: Props) {
+  const { check, destinations, answer, sourceError, onChange } = props;
+  const { t } = useTranslation('readiness');
+  const format = useFormat();
+  const onRecord = [...new Set(useOnRecord(check, destinations))];
+  const last = destinations.flatMap(({ checks }) => checks.filter((one) => one.check === check));
+  const status = MOST_URGENT_FIRST.find((urgent) => last.some((one) => one.status === urgent)) ?? 'missing';
+  const [only] = last.length === 1 ? last : [];
+  const choices =
+    check === 'treaties' ? (['skipped', 'all', 'not-all'] as const) : (['skipped', 'none', 'unverified', 'confirmed'] as const);
+  return (
+    <Paper withBorder p="md" component="section" aria-labelledby={`check-${check}`}>
+      <Stack gap="sm">
+        <Group gap="xs">
+          <Title order={2} id={`check-${check}`}>
+            {t(`check.${check}`)}
+          </Title>
+          <StatusBadge status={status} />
+        </Group>
+        {only?.checkedOn != null && (
+          <Text size="sm" c="dimmed">
+            {t('last-check', { when: format.day(only.checkedOn) })} · <bdi>{only.source}</bdi>
+          </Text>
+        )}
+        {onRecord.map((line) => (
+          <Text key={line} size="sm" fw={600}>
+            {line}
+          </Text>
+        ))}
+        <Radio.Group
+          name={check}
+          label={t(`question.${check}`)}
+          value={answer.choice}
+          onChange={(choice) => onChange({ ...answer, choice: choice as Answer['choice'] })}
+        >
+          <Group mt="xs" gap="xl" style={{ rowGap: 12 }}>
+            {choices.map((choice) => (
+              <Radio
+                key={choice}
+                value={choice}
+                label={t(choice === 'none' && onRecord.length > 0 ? 'answer.nothing-new' : `answer.${choice}`)}
+              />
+            ))}
+          </Group>
+        </Radio.Group>
+        {check === 'treaties' && <Treaties {...props} />}
+        {(answer.choice === 'unverified' || answer.choice === 'confirmed') && <Alert color="yellow">{t('finding.explained')}</Alert>}
+        {answer.choice !== 'skipped' && (
+          <TextInput
+            label={t('source')}
+            description={t('source.explained')}
+            required
+            minLength={3}
+            maxLength={300}
+            dir="auto"
+            value={answer.source}
+            error={sourceError}
+            onChange={({ currentTarget }) => onChange({ ...answer, source: currentTarget.value })}
+          />
+        )}
+      </Stack>
+    </Paper>
+  );
+}

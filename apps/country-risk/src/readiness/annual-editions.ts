@@ -1,0 +1,93 @@
+import { CHECKS } from '../country/checks.js';
+import { valueStaleOn } from '../country/dimension-level.js';
+import type { EditionExtension, IndicatorValue } from '../country/dimension-level.js';
+import type { EditionKey } from '../country/edition-extension.js';
+import { isInvented } from '../country/invented-values.js';
+import type { ProfileSnapshot } from '../country/profile.js';
+import { staleOn } from '../country/staleness.js';
+import { indicatorRules } from '../indicator/indicator-value.js';
+import type { DestinationRules, IndicatorRule } from '../rulebook/rulebook-content.js';
+import { freshnessOf } from './destination-readiness.js';
+import type { Freshness } from './destination-readiness.js';
+
+/** The database holds the same steps (`edition_extension_months`). */
+const EXTENSION_MONTHS = [3, 6, 9, 12];
+/** Shorter than one step, so that extensions cannot be confirmed far ahead. */
+export const EXTENSION_NOTICE_DAYS = 60;
+
+/** Treaty status has no editions: an analyst can check it again on any day. */
+const TREATY_INDICATORS: readonly string[] = [CHECKS.treaties.indicator, 'cets-197-party'];
+const isAnnual = ({ code, staleAfterMonths }: IndicatorRule): boolean => staleAfterMonths >= 12 && !TREATY_INDICATORS.includes(code);
+
+export interface AnnualEdition extends EditionKey {
+  readonly indicators: readonly string[];
+  readonly countries: readonly string[];
+  /** First day on which one of its indicators is no longer used. */
+  readonly staleOn: string;
+  readonly status: Freshness;
+  readonly extension: EditionExtension | null;
+  /** What a confirmation would give today; null while the edition is current, or when twelve months are not enough. */
+  readonly next: { readonly months: number; readonly staleOn: string } | null;
+  /** A later edition of the same publisher that is on file for other indicators. */
+  readonly laterEdition: string | null;
+}
+
+interface AnnualValue {
+  readonly country: string;
+  readonly value: IndicatorValue;
+  readonly rule: IndicatorRule;
+}
+
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => readonly string[]): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = keyOf(item).join('\n');
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}
+
+/** Leaves out values of an indicator for which the same publisher has a later period on file anywhere. */
+function ofNewestPeriod(values: readonly AnnualValue[]): AnnualValue[] {
+  return groupBy(values, ({ value }) => [value.publisher, value.indicator]).flatMap((group) => {
+    const newest = group.reduce((day, { value }) => (value.referenceEnd > day ? value.referenceEnd : day), '');
+    return group.filter(({ value }) => value.referenceEnd === newest);
+  });
+}
+
+function editionOf(group: readonly [AnnualValue, ...AnnualValue[]], all: readonly AnnualValue[], today: string): AnnualEdition {
+  const endOf = ({ value, rule }: AnnualValue): string => valueStaleOn(value, rule.staleAfterMonths);
+  const firstToEnd = group.reduce((first, one) => (endOf(one) < endOf(first) ? one : first));
+  const { publisher, edition, referenceEnd, extension = null } = firstToEnd.value;
+  const status = freshnessOf(endOf(firstToEnd), today, EXTENSION_NOTICE_DAYS);
+  // An edition that expired long ago skips the steps that lie in the past.
+  const next = EXTENSION_MONTHS.filter((months) => months > (extension?.months ?? 0))
+    .map((months) => ({ months, staleOn: staleOn(referenceEnd, firstToEnd.rule.staleAfterMonths + months) }))
+    .find((step) => step.staleOn > today);
+  const later = all.find(({ value }) => value.publisher === publisher && value.referenceEnd > referenceEnd && value.edition !== edition);
+  return {
+    ...{ publisher, edition, referenceEnd, status, extension },
+    indicators: [...new Set(group.map(({ rule }) => rule.code))].sort(),
+    countries: [...new Set(group.map(({ country }) => country))].sort(),
+    staleOn: endOf(firstToEnd),
+    next: status === 'current' ? null : (next ?? null),
+    laterEdition: later?.value.edition ?? null,
+  };
+}
+
+/** The newest editions of annual publications that profiles use, the first to expire first. */
+export function annualEditions(profiles: ReadonlyMap<string, ProfileSnapshot>, rules: DestinationRules, today: string): AnnualEdition[] {
+  const byCode = indicatorRules(rules);
+  const annual = [...profiles].flatMap(([country, { indicators }]) =>
+    indicators.flatMap((value) => {
+      const rule = value.addedRule ?? byCode.get(value.indicator);
+      return rule !== undefined && isAnnual(rule) && !isInvented(value) ? [{ country, value, rule }] : [];
+    }),
+  );
+  const newest = ofNewestPeriod(annual);
+  return groupBy(newest, ({ value }) => [value.publisher, value.edition, value.referenceEnd])
+    .map((group) => editionOf(group, newest, today))
+    .sort((a, b) => a.staleOn.localeCompare(b.staleOn) || a.publisher.localeCompare(b.publisher));
+}

@@ -1,0 +1,74 @@
+import { addMonths, dayOf } from '@safeguard/contracts';
+import type { Page } from 'playwright-core';
+import { baselineCase, dayFrom, inState, registered } from '../e2e/cases.js';
+import { ConsoleInBrowser } from './browser.js';
+import { keyboardOf, saying } from './hands.js';
+import { findsNothing } from './looking.js';
+
+/** One harmless figure for each dimension but D3 and D4. They are dated today, so the test does not age. */
+const FIGURES = {
+  ...{ 'ucdp-deaths': '0', 'wgi-rule-of-law': '70', 'gender-inequality-index': '0.1', 'human-development-index': '0.85' },
+  ...{ 'inform-access-to-health-care': '2', 'inform-risk-class': 'Low', 'displaced-per-thousand': '0.5', 'travel-warning-us': '1' },
+};
+
+let consoles: ConsoleInBrowser;
+beforeAll(async () => {
+  consoles = await ConsoleInBrowser.start({ COUNTRY_RISK_DEMONSTRATION: 'false' });
+});
+afterAll(() => consoles.stop());
+
+async function confirmEdition(page: Page, language: string): Promise<void> {
+  const button = page.getByRole('button', { name: /Late publisher, Last report$/ });
+  await button.click();
+  await page.getByLabel(saying('readiness:edition.source', language)).fill('https://example.org/reports');
+  await findsNothing(page, 'readiness', language);
+  await page.keyboard.press('Enter');
+}
+
+test('a case waits for the analyst until the checks are recorded and two analysts have extended an expired edition', async () => {
+  const { mesh } = consoles;
+  const enter = (indicator: string, value: string, edition: object) =>
+    mesh.send('ana.analyst', 'post', '/api/countries/MD/indicators', {
+      ...{ indicator, value, publisher: 'A test', edition: 'Today', referencePeriod: 'A year', referenceEnd: dayFrom(mesh, 0) },
+      ...{ licence: 'facts', source: 'invented for this test', ...edition },
+    });
+  for (const [indicator, value] of Object.entries(FIGURES)) await enter(indicator, value, {});
+  await enter('tip-tier', '1', {
+    publisher: 'Late publisher',
+    edition: 'Last report',
+    referenceEnd: dayOf(addMonths(mesh.clock.now(), -25)),
+  });
+  const facts = { destinationCountry: 'MD', destinationRegion: 'MD-CU', transitCountries: ['RO'] };
+  const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
+
+  const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+  const waiting = officer.getByRole('note', { name: 'Waiting for the analyst: Moldova' });
+  expect(await waiting.innerText()).toMatch(
+    /Armed conflict, Disasters, UNHCR position, Suspension orders, Treaties\s+.*Action against trafficking/,
+  );
+
+  const analyst = await consoles.at('ana.analyst', '/readiness');
+  const inUse = analyst.getByRole('region', { name: 'Countries with open returns' });
+  await inUse.getByText('In transit: ≤ 5').waitFor();
+  const keyboard = keyboardOf(analyst);
+  await keyboard.press(saying('readiness:select.due'));
+  await keyboard.press(saying('readiness:record'));
+  await analyst.getByText('Moldova, Romania').waitFor();
+  expect(await analyst.getByRole('radio', { name: 'Not checked today', checked: true }).count()).toBe(5);
+  for (let check = 0; check < 5; check += 1) {
+    for (const key of ['Tab', 'ArrowDown', 'Tab']) await analyst.keyboard.press(key);
+    await analyst.keyboard.type('https://example.org/checked');
+  }
+  await findsNothing(analyst, 'checks', 'en');
+  await analyst.keyboard.press('Enter');
+  await analyst.getByText(/^Checks recorded for Moldova, Romania/).waitFor();
+
+  await confirmEdition(analyst, 'en');
+  await analyst.getByText(/^You have confirmed/).waitFor();
+  await confirmEdition(await consoles.at('anton.analyst', '/readiness', { language: 'ar', width: 360 }), 'ar');
+
+  await inState(mesh, caseRef, 'awaiting-support');
+  await officer.getByText(/Late publisher, Last report · Extended by 3 months/).waitFor();
+  expect(await waiting.count()).toBe(0);
+  expect(consoles.complained()).toEqual([]);
+});
