@@ -54,3 +54,4 @@ flags:
     key: [type, event]
     text: [title]
     days: [{ column: from, as: [http-date, day] }]
+fetch: { url: 'https://www.gdacs.org/xml/rss.xml', everyMinutes: 15 }

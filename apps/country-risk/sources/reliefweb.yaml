@@ -52,3 +52,19 @@ flags:
     text: [name]
     # Of a drought of several years the day it was looked up: an assessment made before it does not count.
     days: [{ column: date, as: [day] }, { column: month, as: [month-name] }, { given: true }]
+# The publisher allows 1 000 requests a day and requires an approved application name. The whole list has about five pages.
+fetch:
+  url: https://api.reliefweb.int/v2/disasters
+  query:
+    # Includes archived alerts, so that their end is reported.
+    preset: analysis
+    filter[field]: status
+    filter[value][]: [alert, ongoing, past, alert-archive]
+    filter[operator]: OR
+    fields[include][]: [name, status, glide, country.iso3, date.event, date.created]
+    # A disaster that is added between two requests does not shift the pages.
+    sort[]: id:asc
+    limit: '1000'
+  everyMinutes: 60
+  tokenParameter: appname
+  paging: { by: offset, parameter: offset, records: data, count: totalCount }

@@ -33,6 +33,8 @@ layouts:
 country:
   from: [{ column: iso2, scheme: alpha2 }, { column: name, scheme: name }]
   names: { Saint Martin: MF }
+  # Parts of a country: the Canary Islands, and regions such as the Azores.
+  leaveOut: ['^IC$', '^[A-Z]{2}-']
 values:
   - indicator: travel-warning-ca
     column: level
@@ -51,3 +53,4 @@ values:
       Avoid non-essential travel: 2
       Avoid non-essential travel (with regional advisories): 2
       Avoid all travel: 3
+fetch: { url: 'https://data.international.gc.ca/travel-voyage/index-alpha-eng.json', everyMinutes: 60 }

@@ -15,7 +15,7 @@ layouts:
     records: rss.channel.item
     columns:
       iso3: { from: link, extract: 'destination\.([a-z]{3})\.html$' }
-      name: { from: title, extract: '^(.*) - (?:Level \d: .*|Other)$' }
+      name: { from: title, extract: '^(.*?)(?: Travel Advisory| - See Summaries)? - (?:Level \d: .*|Other)$' }
       # What does not end in a level stands for itself, and is none: an advisory is never lost in silence.
       level: { from: title, extract: '^(?:.* - )?(.*)$' }
       updated: pubDate
@@ -23,7 +23,7 @@ layouts:
     columns: { iso3: { from: iso3, optional: true }, name: destination, level: risk_level, updated: last_updated_advisory }
 country:
   from: [{ column: iso3, scheme: alpha3, upper: true }, { column: name, scheme: name }]
-  names: { Micronesia: FM }
+  names: { Micronesia: FM, 'Mainland China, Hong Kong & Macau': [CN, HK, MO] }
 values:
   - indicator: travel-warning-us
     column: level
@@ -35,3 +35,4 @@ values:
       'Level 2: Exercise Increased Caution': 2
       'Level 3: Reconsider Travel': 3
       'Level 4: Do Not Travel': 4
+fetch: { url: 'https://travel.state.gov/_res/rss/TAsTWs.xml', everyMinutes: 60 }

@@ -17,6 +17,9 @@ layouts:
       refugees: Refugees
       asylumSeekers: Asylum-seekers
       others: { from: Other people in need of international protection, optional: true }
+  - format: json
+    records: items.*
+    columns: { year: year, origin: coo_iso, refugees: refugees, asylumSeekers: asylum_seekers, others: oip }
 country:
   from: [{ column: origin, scheme: alpha3 }]
   # Stateless, Tibetan, unknown: no destination of a return.
@@ -30,3 +33,10 @@ values:
     per: { indicator: population, times: 1000 }
     direction: higher-is-worse
     unit: persons per 1 000 inhabitants
+fetch:
+  url: https://api.unhcr.org/population/v1/population/
+  query: { coo_all: 'true', cf_type: ISO, limit: '1000' }
+  everyMinutes: 1440
+  # Year-end figures appear in June. Until then the API gives mid-year figures under the same year, which would count as six months newer.
+  year: { parameter: year, afterMonths: 6 }
+  paging: { by: page, parameter: page, records: items, count: maxPages }

@@ -31,10 +31,22 @@ layouts:
     columns: *estimates
   - format: csv
     columns: *estimates
+  # The API answers with [paging, records]. An economy without an estimate has the value null.
+  - format: json
+    records: '1.*'
+    skipRows: { estimate: '^$' }
+    columns:
+      code: countryiso3code
+      name: country.value
+      year: date
+      indicator: { from: indicator.id, extract: '^GOV_WGI_([A-Z]{2})\.EST$', lower: true }
+      estimate: value
 country:
-  from: [{ column: code, scheme: alpha3 }]
+  # The API gives nine economies a name and no code.
+  from: [{ column: code, scheme: alpha3 }, { column: name, scheme: name }]
+  names: { 'Taiwan, China': TW, 'Jersey, Channel Islands': JE }
   codes: { ADO: AD, KSV: XK, ROM: RO, TMP: TL, WBG: PS, ZAR: CD }
-  leaveOut: ['^ANT$']
+  leaveOut: ['^ANT$', '^Netherlands Antilles']
 values:
   - indicator: wgi-political-stability
     column: rank
@@ -58,3 +70,9 @@ checks:
   - { kind: one-of, column: indicator, values: [va, pv, ge, rq, rl, cc] }
   # A rank outside its own margin of error stands in the wrong column.
   - { kind: between, column: rank, lower: lower, upper: upper }
+fetch:
+  url: https://api.worldbank.org/v2/country/all/indicator/GOV_WGI_PV.EST;GOV_WGI_RL.EST;GOV_WGI_CC.EST
+  # mrv: the most recent year only.
+  query: { source: '3', format: json, mrv: '1', per_page: '1000' }
+  everyMinutes: 1440
+  paging: { by: page, parameter: page, records: '1', count: 0.pages }

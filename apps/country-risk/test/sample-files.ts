@@ -4,7 +4,7 @@ import type { Given } from '../src/indicator/source/read-period.js';
 /** A table in a publisher's shape with invented figures, and which of its columns carry what. */
 export interface SampleTable {
   readonly source: string;
-  readonly given: Omit<Given, 'wholeWorld'>;
+  readonly given: Pick<Given, 'edition' | 'asOf'>;
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
   readonly country: string;

@@ -1,6 +1,7 @@
 import { DAY_MS } from '@safeguard/contracts';
 import type { ImportProblem } from '../import-format.js';
 import { dayFrom, shown } from './cell.js';
+import type { AliveRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
 
 /** An hour without a zone is taken as UTC: it is only compared with others of its publisher. */
@@ -13,6 +14,7 @@ function momentOf(text: string, day: string): string {
 /** Whether a source that keeps arriving still says something new (domain reference 6, Staleness). */
 export class Aliveness {
   private newest = '';
+  private rows = 0;
   /** The newest moment that a row names, ISO 8601 in UTC; of a row that names no hour the beginning of its day. */
   changedAt = '';
   /** The same of the rows of each country. */
@@ -20,7 +22,7 @@ export class Aliveness {
   private readonly column: string;
 
   constructor(
-    private readonly rule: { readonly column: string; readonly withinDays: number; readonly values?: number },
+    private readonly rule: AliveRule,
     private readonly fetchedOn: string,
   ) {
     this.column = rule.column;
@@ -28,6 +30,7 @@ export class Aliveness {
 
   /** @returns what is wrong with the day that a row names, of a month its first; null = nothing. */
   see(row: SourceRow, countries: readonly string[]): ImportProblem | null {
+    this.rows += 1;
     const text = row.text(this.column) ?? '';
     if (text === '') return null;
     const day = dayFrom(text, 'day') ?? dayFrom(text, 'http-date') ?? dayFrom(text, 'month-name')?.replace(/\d\d$/, '01') ?? null;
@@ -44,7 +47,8 @@ export class Aliveness {
     if (this.newest === '') return [problem('no row says when it was last changed')];
     if (this.newest > this.fetchedOn) return [problem(`the newest date is ${this.newest}, after the day the file is said to be of`)];
     const age = Math.round((Date.parse(this.fetchedOn) - Date.parse(this.newest)) / DAY_MS);
-    if (age > this.rule.withinDays) {
+    const { withinDays, singleWithinDays = withinDays } = this.rule;
+    if (age > (this.rows === 1 ? singleWithinDays : withinDays)) {
       return [problem(`the newest date is ${this.newest}, ${String(age)} days before the file was fetched: the source stands still`)];
     }
     // A handful of places may well have the same.

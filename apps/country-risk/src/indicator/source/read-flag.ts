@@ -3,6 +3,7 @@ import { KEPT_DAYS } from '../../country/profile.js';
 import type { ImportProblem, ParsedFlag } from '../import-format.js';
 import { beginning, HOLDS_NUL } from '../storable-text.js';
 import { dayFrom, shown } from './cell.js';
+import type { Given } from './read-period.js';
 import type { FlagOutcome, FlagRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
 
@@ -35,7 +36,7 @@ const textOf = (rule: FlagRule, row: SourceRow): string =>
 
 type Began = Pick<ParsedFlag, 'notBefore'> & { readonly from: string };
 
-function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string | undefined): Began | ImportProblem {
+function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, { asOf, isFetched }: Given): Began | ImportProblem {
   for (const form of rule.days) {
     if ('given' in form) return { from: asOf ?? today };
     const text = row.text(form.column) ?? '';
@@ -45,7 +46,7 @@ function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string |
     const notBefore = dayFrom(text, 'month-name') === null ? day : `${day.slice(0, 7)}-01`;
     // The last day of a month that is not over.
     if (form.as.includes('month-name') && day > today && day.slice(0, 7) === today.slice(0, 7)) return { from: today, notBefore };
-    if (day > today) return problem(row, form.column, 'day', `${shown(text)} lies in the future`);
+    if (day > today) return isFetched === true ? { from: today } : problem(row, form.column, 'day', `${shown(text)} lies in the future`);
     return { from: day, notBefore };
   }
   const [first] = rule.days;
@@ -59,13 +60,7 @@ export function openEventOf(rule: FlagRule, row: SourceRow): string | null {
 }
 
 /** What a row says of an event or an advisory in a country, or what is wrong with it. */
-export function readFlag(
-  rule: FlagRule,
-  row: SourceRow,
-  country: string,
-  today: string,
-  asOf: string | undefined,
-): ParsedFlag | ImportProblem {
+export function readFlag(rule: FlagRule, row: SourceRow, country: string, today: string, given: Given): ParsedFlag | ImportProblem {
   const outcome = outcomeOf(rule, row);
   if (typeof outcome !== 'string') return outcome;
   for (const column of rule.key) {
@@ -79,7 +74,7 @@ export function readFlag(
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   // The archive of a list is not entered, nor what is past and tells no day: it did not begin when the file was fetched.
   const longAgo = addDays(today, -KEPT_DAYS);
-  const began = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
+  const began = dayOfFlag(rule, row, today, outcome === 'over' ? { ...given, asOf: longAgo } : given);
   if ('pointer' in began) return began;
   if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, ...began };
   return { flag: rule.flag, country, key, value: null, text, ...(began.from > longAgo ? began : { from: null }) };

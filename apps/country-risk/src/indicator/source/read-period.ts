@@ -14,6 +14,8 @@ export interface Given {
   readonly asOf?: string;
   /** A list of events or advisories is the publisher's whole one: no page of it, and no region. */
   readonly wholeWorld?: boolean;
+  /** Nobody can correct a fetched feed, so an unknown place or a forecast start day does not refuse it. */
+  readonly isFetched?: boolean;
 }
 
 /** A reference period: in words, and the day it ends. `unfinished`: it has not ended yet. */

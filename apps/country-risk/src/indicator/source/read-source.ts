@@ -138,7 +138,8 @@ export class SourceReader {
   /** A cyclone that is still at sea is entered nowhere: only an analyst can say where it is heading. */
   private nameUnplaced(row: SourceRow, unknown: readonly string[]): void {
     const places = unknown.length === 0 ? '' : ` (unknown place: ${beginning(unknown.join(', '), 100)})`;
-    for (const name of (this.source.flags ?? []).flatMap((rule) => openEventOf(rule, row) ?? [])) {
+    const events = this.source.flags?.flatMap((rule) => openEventOf(rule, row) ?? []);
+    for (const name of events ?? (unknown.length === 0 ? [] : [this.source.title])) {
       this.unplaced.count += 1;
       if (this.unplaced.names.length < MOST_LEFT_OUT) this.unplaced.names.push(printable(name + places));
     }
@@ -146,7 +147,7 @@ export class SourceReader {
 
   private readFlags(row: SourceRow, country: string): void {
     for (const rule of this.source.flags ?? []) {
-      const flag = readFlag(rule, row, country, this.context.today, this.context.given.asOf);
+      const flag = readFlag(rule, row, country, this.context.today, this.context.given);
       if ('pointer' in flag) {
         this.problem(flag);
         continue;
@@ -172,7 +173,7 @@ export class SourceReader {
       for (const { name, place } of places) {
         if ('countries' in place) for (const country of place.countries) countries.add(country);
         else if ('leftOut' in place) this.leaveOut(place.leftOut);
-        else if (reportUnknown === true) unknown.push(name);
+        else if (reportUnknown === true || this.context.given.isFetched === true) unknown.push(name);
         else this.problem({ pointer: row.at(rule.column), rule: 'country', detail: place.problem });
       }
       if (isNamed && unknown.length === 0) break;

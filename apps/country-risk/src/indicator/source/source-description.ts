@@ -30,7 +30,33 @@ export interface SourceDescription {
   };
   readonly checks?: readonly CheckRule[];
   /** A source that keeps arriving but whose newest date or variety of values stands still is stale (domain reference 6). */
-  readonly alive?: { readonly column: string; readonly withinDays: number; readonly values?: number };
+  readonly alive?: AliveRule;
+  /** How the service fetches the source on a schedule. */
+  readonly fetch?: FetchRule;
+}
+
+export interface AliveRule {
+  readonly column: string;
+  readonly withinDays: number;
+  /** Replaces `withinDays` for a file of one row: the page of a quiet country changes far less often than its feed. */
+  readonly singleWithinDays?: number;
+  readonly values?: number;
+}
+
+/** Paths name a value in a JSON response, as they do in a layout. */
+export interface FetchRule {
+  /** A setting can replace the address; the query stays. */
+  readonly url: string;
+  readonly query?: Readonly<Record<string, string | readonly string[]>>;
+  readonly everyMinutes: number;
+  /** The query parameter that carries the operator's token or application name. */
+  readonly tokenParameter?: string;
+  /** Asks for the newest calendar year that ended at least `afterMonths` ago. */
+  readonly year?: { readonly parameter: string; readonly afterMonths: number };
+  /** `count` is the path of the number of pages (`by: page`, from 1) or of records (`by: offset`, from 0). */
+  readonly paging?: { readonly by: 'page' | 'offset'; readonly parameter: string; readonly records: string; readonly count: string };
+  /** The address lists pages below itself. All are fetched, and the `keep` paths of each make one record. */
+  readonly index?: { readonly names: string; readonly keep: readonly string[]; readonly pauseMs: number };
 }
 
 /** A constant, or a column of the file. */
@@ -80,7 +106,7 @@ export interface Layout {
 export type ColumnRule =
   | string
   | readonly string[]
-  | { readonly from: string | readonly string[]; readonly extract?: string; readonly optional?: boolean };
+  | { readonly from: string | readonly string[]; readonly extract?: string; readonly lower?: boolean; readonly optional?: boolean };
 
 export type Scheme = 'alpha2' | 'alpha3' | 'name' | 'gleditsch-ward';
 export interface CountryRule {

@@ -27,22 +27,27 @@ export interface GridRow {
 interface Rule {
   readonly from: readonly string[];
   readonly extract: RegExp | null;
+  readonly lower: boolean;
   readonly optional: boolean;
 }
 
 function ruleOf(rule: ColumnRule): Rule {
-  const { from, extract, optional } =
-    typeof rule === 'object' && 'from' in rule ? rule : { from: rule, extract: undefined, optional: false };
+  const { from, extract, lower, optional } =
+    typeof rule === 'object' && 'from' in rule ? rule : { from: rule, extract: undefined, lower: false, optional: false };
   return {
     from: typeof from === 'string' ? [from] : from,
     extract: extract === undefined ? null : patternOf(extract),
+    lower: lower === true,
     optional: optional === true,
   };
 }
 
 const isPattern = (text: string): boolean => text.length > 2 && text.startsWith('/') && text.endsWith('/');
-const extracted = (text: string | undefined, pattern: RegExp | null): string | undefined =>
-  text === undefined || pattern === null ? text : (pattern.exec(text)?.[1] ?? '');
+
+function extracted(text: string, rule: Rule | undefined): string {
+  const part = rule?.extract == null ? text : (rule.extract.exec(text)?.[1] ?? '');
+  return rule?.lower === true ? part.toLowerCase() : part;
+}
 
 /** A column found in a header: where, and for a pattern of headers all of them with the period each holds. */
 interface Bound {
@@ -137,7 +142,7 @@ export function gridRow(header: Header, { number, cells }: GridRow, table: strin
   const cell = (column: string): string | undefined => {
     const bound = of(column);
     const index = bound?.indices[0]?.index;
-    return bound === undefined || index === undefined ? undefined : extracted(at(index), bound.rule.extract);
+    return bound === undefined || index === undefined ? undefined : extracted(at(index), bound.rule);
   };
   return {
     table,
@@ -149,7 +154,7 @@ export function gridRow(header: Header, { number, cells }: GridRow, table: strin
 }
 
 /** Every value a path names in a record; `*` stands for each member of a list or object. */
-function valuesAt(record: unknown, path: string): readonly unknown[] {
+export function valuesAt(record: unknown, path: string): readonly unknown[] {
   let found: unknown[] = [record];
   if (path === '') return found;
   for (const step of path.split('.')) {
@@ -195,7 +200,7 @@ export function treeRow(layout: Layout, { at, record }: { at: string; record: un
   };
   const text = (column: string): string | undefined => {
     const values = valuesOf(column);
-    return values === undefined ? undefined : extracted(values.map(tidy).join(','), rules.get(column)?.extract ?? null);
+    return values === undefined ? undefined : extracted(values.map(tidy).join(','), rules.get(column));
   };
   const place = (column: string): string => [at, rules.get(column)?.from[0] ?? column].filter((part) => part !== '').join(', ');
   return {
