@@ -1,4 +1,5 @@
 import { AuditLogConfig } from '@safeguard/audit';
+import { IsPositiveOutsideTests } from '@safeguard/platform';
 import { IsIn, IsInt, IsJSON, IsString, IsUrl, Max, Min } from 'class-validator';
 import { Type } from 'class-transformer';
 
@@ -16,4 +17,18 @@ export class CountryRiskConfig extends AuditLogConfig {
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_SNAPSHOT: string = 'true';
   /** `true` fills gaps in the demonstration destinations' data with invented values; never where real people are returned. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_DEMONSTRATION: string = 'false';
+  /** `true` fetches every feed on its schedule. A comma-separated list of source names fetches only those. */
+  @IsString() readonly COUNTRY_RISK_FEEDS: string = 'false';
+  /** JSON object of source names and the addresses of mirrors to fetch them from. */
+  @IsJSON() readonly COUNTRY_RISK_FEED_URLS: string = '{}';
+  /** JSON object of source names and the tokens or application names that their publishers require. */
+  @IsJSON() readonly COUNTRY_RISK_FEED_TOKENS: string = '{}';
+  /** Pause between two checks for feeds that are due, in milliseconds. */
+  @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(600_000) readonly COUNTRY_RISK_FEED_POLL_MS: number = 10_000;
+  /** Proxy for feeds with an https address. */
+  @IsString() readonly HTTPS_PROXY: string = '';
+  /** Proxy for feeds with an http address, and for all feeds if `HTTPS_PROXY` is not set. */
+  @IsString() readonly HTTP_PROXY: string = '';
+  /** Comma-separated hosts that feeds are fetched from without a proxy. */
+  @IsString() readonly NO_PROXY: string = '';
 }

@@ -9,6 +9,7 @@ import { CountryEventModule } from './country-event/country-event.module.js';
 import { CountryRiskConfig } from './country-risk.config.js';
 import { ENTITIES } from './entities.js';
 import { ErasureModule } from './erasure/erasure.module.js';
+import { FeedModule } from './feed/feed.module.js';
 import { ImpactModule } from './impact/impact.module.js';
 import { IndicatorModule } from './indicator/indicator.module.js';
 import { PublisherModule } from './publisher/publisher.module.js';
@@ -41,6 +42,7 @@ export class CountryRiskModule {
         RulebookModule,
         CountryModule,
         IndicatorModule,
+        FeedModule,
         CountryEventModule,
         ReadinessModule,
         ReviewModule,

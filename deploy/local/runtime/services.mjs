@@ -77,7 +77,12 @@ const OF_EVERY_SERVICE = ['LOG_LEVEL', ...prefixed('AUDIT', 'ORIGIN LOST_KEYS WI
 /** What an operator decides and nothing here does: it reaches the service from the shell, or from `.env` under Compose. */
 const OPERATORS_SETTINGS = {
   intake: prefixed('INTAKE', 'PERSON_KEYS TRANSIT_URL TRANSIT_KEY TRANSIT_TOKEN_FILE FILES_S3_URL FILES_S3_REGION FILES_S3_KEY_FILE CLAMD'),
-  'country-risk': prefixed('COUNTRY_RISK', 'AUTHORITY_STATES SWEEP_MS'),
+  'country-risk': [
+    ...prefixed('COUNTRY_RISK', 'AUTHORITY_STATES SWEEP_MS FEEDS FEED_URLS FEED_TOKENS FEED_POLL_MS'),
+    'HTTPS_PROXY',
+    'HTTP_PROXY',
+    'NO_PROXY',
+  ],
   'reintegration-partner': prefixed('REINTEGRATION_PARTNER', 'DEMONSTRATION_PLACES DUE_POLL_MS'),
   notification: prefixed('NOTIFICATION', 'SMS_URL SMS_BODY SMS_HEADERS WEBHOOK_PRIVATE_HOSTS STORM_SIZE DUE_POLL_MS'),
   gateway: [

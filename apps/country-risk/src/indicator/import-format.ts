@@ -62,6 +62,8 @@ export interface ParsedEdition {
   readonly flags: readonly ParsedFlag[];
   /** Of values whose rows say when they were changed: the newest moment of the file, and of each country. */
   readonly changed?: { readonly at: string; readonly in: Readonly<Record<string, string>> };
+  /** When the service fetched it from the publisher (ISO 8601). Absent from uploaded files. */
+  readonly fetchedAt?: string;
   /** Of a source of events or advisories. */
   readonly lookedUp?: {
     /** The day it was looked up, and the indicator that says so. */

@@ -63,7 +63,10 @@ export async function lockImport(tx: Tx, importId: string): Promise<StoredImport
  * Whether a file of the same source is applied already that was fetched on a later day, or on the same and sent later, or that has newer
  * items: the day is the sender's word, also of an old copy. No file was fetched before its newest item, so few are read.
  */
-export async function isOvertaken(tx: Tx, { source, importId, parsed }: StoredImport): Promise<boolean> {
+export async function isOvertaken(
+  tx: Tx,
+  { source, importId, parsed }: Pick<StoredImport, 'source' | 'importId' | 'parsed'>,
+): Promise<boolean> {
   if (parsed.lookedUp === undefined) return false;
   const rows = await tx.query<unknown[]>(
     `SELECT FROM indicator_import WHERE source = $1 AND status = 'applied' AND parsed #>> '{lookedUp,on}' >= least($2, left($4, 10))
@@ -100,4 +103,9 @@ export async function markApplied(tx: Tx, importId: string, by: string, at: Date
     at,
     by,
   ]);
+}
+
+/** Deletes a preview that newer data has replaced. An applied import stays. */
+export async function deletePreview(tx: Tx, importId: string): Promise<void> {
+  await tx.query(`DELETE FROM indicator_import WHERE import_id = $1 AND status = 'previewed'`, [importId]);
 }

@@ -56,7 +56,7 @@ async function reportsOf(tx: Tx, stored: StoredImport): Promise<Reports> {
 }
 
 /** The day of a file is its sender's word: an old copy would replace newer advice, and count as fresh. */
-async function whyTooOld(tx: Tx, source: string, parsed: ParsedEdition): Promise<ImportProblem[]> {
+export async function whyTooOld(tx: Tx, source: string, parsed: ParsedEdition): Promise<ImportProblem[]> {
   const [later] = await laterChanges(tx, source, parsed);
   if (later === undefined) return [];
   return [{ pointer: 'file', rule: 'older', detail: `is older than what is applied for ${later.country}, of ${later.at}: fetch it again` }];

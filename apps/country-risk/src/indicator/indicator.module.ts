@@ -6,6 +6,7 @@ import { ReviewModule } from '../review/review.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { DemonstrationService } from './demonstration.service.js';
 import { EmbeddedLoader } from './embedded.loader.js';
+import { FetchedImportService } from './fetched-import.service.js';
 import { ImportJobController } from './import-job.controller.js';
 import { ImportJobService } from './import-job.service.js';
 import { IndicatorEntryController } from './indicator-entry.controller.js';
@@ -32,7 +33,8 @@ import { SourcesService } from './sources.service.js';
     EmbeddedLoader,
     IndicatorWatchService,
     IndicatorWatchWorker,
+    FetchedImportService,
   ],
-  exports: [IndicatorImportService, SourcesService, IndicatorEntryService],
+  exports: [IndicatorImportService, SourcesService, IndicatorEntryService, ReadingService, FetchedImportService],
 })
 export class IndicatorModule {}

@@ -4,7 +4,7 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import type { ParsedEdition, ParsedValue } from './import-format.js';
 
 /** A feed that is read every hour does not change every profile each time. */
-const RENEWED_AFTER_DAYS = 7;
+export const RENEWED_AFTER_DAYS = 7;
 
 /**
  * Whether the silence of a file means anything. A part of a list is no look, not even at the countries that it names, whose other events

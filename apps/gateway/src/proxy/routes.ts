@@ -52,6 +52,7 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/countries', to: 'country-risk' },
   { path: '/api/country-events', to: 'country-risk' },
   { path: '/api/readiness', to: 'country-risk' },
+  { path: '/api/country-feeds', to: 'country-risk' },
   { path: '/api/indicator-imports', to: 'country-risk', ...FILE },
   { path: '/api/publishers', to: 'country-risk', answerWithinMs: 60_000 },
   { path: '/api/publishers/uploads', to: 'country-risk', ...FILE },
