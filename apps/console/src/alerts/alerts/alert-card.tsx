@@ -15,7 +15,7 @@ import { leadsOf } from './alert-links.js';
 export type Alert = components['schemas']['AlertView'];
 
 const COLOURS: Readonly<Record<Alert['severity'], string>> = { info: 'gray', warning: 'yellow', high: 'orange', critical: 'red' };
-const SCREENS = ['dead-letters', 'system', 'record'] as const;
+const SCREENS = ['dead-letters', 'system', 'record', 'imports'] as const;
 
 function Lead({ to, onClick, children }: { readonly to: string | undefined; readonly onClick?: () => void; readonly children: string }) {
   if (to === undefined) return <Text size="sm">{children}</Text>;

@@ -18,6 +18,7 @@ test.each([
   ['partner-liaison', { ...DISCLOSED, code: 'AL-15' }, { case: `/requests?case=${caseRef}` }],
   ['analyst', EVENT, { country: '/countries/AL' }],
   ['analyst', { ...EVENT, code: 'AL-42' }, { country: '/countries/AL' }],
+  ['analyst', { ...NOWHERE, code: 'AL-22' }, { imports: '/imports' }],
   ['partner-coordinator', EVENT, {}],
   ['auditor', STALLED, { record: '/record?log=issuer' }],
   ['auditor', REPLAYED, { record: '/record?log=country-risk' }],

@@ -6,13 +6,14 @@ import { OVERSIGHT } from '../../cases/oversight/area.js';
 import { PARTNER } from '../../partners/partner/area.js';
 import { PROTECTION } from '../../compliance/protection/area.js';
 import { RECORD } from '../../compliance/record/area.js';
+import { ANALYST } from '../../countries/analyst/area.js';
 import { WORLD } from '../../countries/world/area.js';
 import { particularsOf } from './alert-text.js';
 
 type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'caseRef' | 'country'>;
 
 /** Addresses at which somebody acts on an alert. */
-export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record', string>>;
+export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record' | 'imports', string>>;
 
 function addressOfCase(caseRef: string, opens: (area: Area) => boolean): string | undefined {
   if (opens(OFFICER) || opens(OVERSIGHT)) return `/returns/${caseRef}`;
@@ -30,6 +31,7 @@ export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
   return {
     ...(ofCase !== undefined && { case: ofCase }),
     ...((code === 'AL-08' || code === 'AL-42') && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
+    ...(code === 'AL-22' && opens(ANALYST) && { imports: '/imports' }),
     ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
     ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
     ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),

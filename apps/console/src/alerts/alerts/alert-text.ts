@@ -16,6 +16,7 @@ const TITLED = {
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
   'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'arrival-contradicted', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['somebody-missing', 'not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed', 'untraceable'],
+  'AL-22': ['feed-failed', 'feed-empty', 'feed-frozen', 'feed-waiting', 'feed-unassigned'],
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
   'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
@@ -38,7 +39,7 @@ export function titleOf({ code, reasons }: Cause): Title {
 
 /** Which consent, service, message, organisation or kind of paper: by its code. */
 export interface Particular {
-  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place' | 'account' | 'whose';
+  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place' | 'account' | 'whose' | 'feed';
   readonly what: string;
 }
 
@@ -48,6 +49,7 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   // SG-23 is the safeguard that the consent to the return itself satisfies.
   const consent = reasons.includes('SG-23') ? 'CN-01' : reasons.find((reason) => reason.startsWith('CN-'));
   if (code === 'AL-15') return of('consent', consent);
+  if (code === 'AL-22') return of('feed', rest[0]);
   if (code === 'AL-43' || (code === 'AL-23' && rest.includes('audit-log'))) return of('service', first);
   // An organisation's id may be longer than a reason, and comes in pieces.
   if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));

@@ -6,6 +6,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
+import { Feeds } from './feeds.js';
 import { FileForm } from './file-form.js';
 
 /** New editions of the publishers' figures: a file is read first, and applied when its effect was seen. */
@@ -16,6 +17,8 @@ export function Screen() {
   const imports = api.useInfiniteQuery('get', '/api/indicator-imports', { params: { query: {} } }, BY_CURSOR);
   return (
     <Page title={t('menu.imports')}>
+      <Feeds />
+      <Title order={2}>{t('file.upload')}</Title>
       <Loaded query={sources}>{({ items }) => <FileForm sources={items} />}</Loaded>
       <Title order={2}>{t('imports')}</Title>
       <Loaded query={imports}>
