@@ -3,6 +3,7 @@ import { dayOf } from '@safeguard/contracts';
 import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
+import { isInvented } from '../country/invented-values.js';
 import { ProfileService } from '../country/profile.service.js';
 import { staleOn } from '../country/staleness.js';
 import { ReportedEventService } from '../country-event/reported-event.service.js';
@@ -74,7 +75,7 @@ export class FetchedImportService {
     const overtaken = await isOvertaken(tx, { source, importId: newId(), parsed });
     const events = await this.events.differences(tx, { source, events: parsed.flags, isOvertaken: overtaken });
     const fetched = { ...parsed, fetchedAt: now.toISOString() };
-    const inUse = (country: string) => profiles.get(country)?.indicators ?? [];
+    const inUse = (country: string) => (profiles.get(country)?.indicators ?? []).filter((value) => !isInvented(value));
     const { automatic, held } = splitEdition(fetched, inUse, events, destination, dayOf(now));
 
     if (!isEmpty(automatic) || (isLook(automatic, overtaken) && lookUps(automatic, source, profiles).length > 0)) {

@@ -3425,6 +3425,49 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/country-feeds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["CountryFeedListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/dead-letters/country-risk": {
         parameters: {
             query?: never;
@@ -15347,6 +15390,37 @@ export interface components {
             /** @description Open returns to the country, rounded up to fives */
             affectedReturns: number;
         };
+        CountryFeedListView: {
+            items: components["schemas"]["CountryFeedView"][];
+        };
+        CountryFeedView: {
+            /** @example gdacs */
+            source: string;
+            title: string;
+            /** @description The publisher or mirror that it is fetched from */
+            host: string;
+            everyMinutes: number;
+            /**
+             * @description pending: not fetched yet. failed, empty, frozen: the last fetch changed nothing
+             * @enum {string}
+             */
+            state: "off" | "pending" | "current" | "failed" | "empty" | "frozen";
+            /** @description Why the last fetch changed nothing */
+            detail: string | null;
+            /** Format: date-time */
+            lastAttemptAt: string | null;
+            /** Format: date-time */
+            lastSuccessAt: string | null;
+            /**
+             * Format: date-time
+             * @description null while the feed is off or being fetched
+             */
+            nextAttemptAt: string | null;
+            /** @description Changes that lower a level and wait for an analyst */
+            waiting: components["schemas"]["WaitingImportView"] | null;
+            /** @description Entries that were not imported because their country or page is unknown */
+            unassigned: string[];
+        };
         CountryListItem: {
             /** @example GE */
             country: string;
@@ -18955,6 +19029,14 @@ export interface components {
         ValueRangeView: {
             min: number;
             max: number;
+        };
+        WaitingImportView: {
+            /** @description Preview and apply it under /api/indicator-imports */
+            importId: string;
+            /** Format: date-time */
+            since: string;
+            /** @description Countries that it would make look safer */
+            countries: string[];
         };
         WantedPartnerDto: {
             country: string;
