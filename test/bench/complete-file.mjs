@@ -1,4 +1,7 @@
-/** A complete file of a ready case (V-0 of domain reference 12) as an officer registers it: facts, evidence, window, one person. */
+/**
+ * A complete file of a ready case (V-0 of apps/country-risk/rulebook/cases/worked.yaml) as an officer registers it: facts, evidence,
+ * window, one person.
+ */
 import { fileURLToPath } from 'node:url';
 import { transformFileSync } from '@swc/core';
 

@@ -1,8 +1,8 @@
 /**
- * `npm run bench:saga`: complete files (V-0 of domain reference 12, about 8 kB) from registration to ready, through the public
- * door of the mesh with everything on – token check, validation, rules, trace, audit entry, alert – and beside it, in the same
- * run on the same servers, the raw floor of test/bench/floor. Prints throughput and register→reviewed, register→ready for
- * each: as fast as it can, at half its own maximum, and at 100 returns a second; then the ratios, with exit code 1 where one is missed.
+ * `npm run bench:saga`: complete files (V-0 of apps/country-risk/rulebook/cases/worked.yaml, about 8 kB) from registration to ready,
+ * through the public door of the mesh with everything on – token check, validation, rules, trace, audit entry, alert – and beside it, in
+ * the same run on the same servers, the raw floor of test/bench/floor. Prints throughput and register→reviewed, register→ready for each: as
+ * fast as it can, at half its own maximum, and at 100 returns a second; then the ratios, with exit code 1 where one is missed.
  *
  * SAGA_WARM_UP (2000) cases before anything is measured, SAGA_CASES (6000), SAGA_SECONDS (20) of each fixed rate, SAGA_ONLY=floor|mesh, SAGA_STATEMENTS=20 (the most expensive
  * statements and functions of each run).

@@ -16,7 +16,7 @@ export function somebody(birthDate = '2001-05-06'): object {
   return { names: [{ given: 'Invented', family }], birthDate };
 }
 
-/** V-0 of domain reference 12, to a demonstration destination, as an officer registers it. */
+/** V-0 of apps/country-risk/rulebook/cases/worked.yaml, to a demonstration destination, as an officer registers it. */
 export function baselineCase(mesh: Mesh, overrides: { facts?: Facts; without?: readonly EvidenceKind[] } = {}): object {
   return {
     facts: baselineFacts({
@@ -141,7 +141,7 @@ export async function takenAway(mesh: Mesh, caseRef: string, happenedAt?: string
   await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);
 }
 
-/** One grave factor (threats received) with the file that answers it: level high, four eyes (domain reference 7.4). */
+/** One grave factor (threats received) with the file that answers it: level high, four eyes (docs/concepts/decisions.md). */
 export async function readyHigh(mesh: Mesh): Promise<{ caseRef: string; factors: string[] }> {
   const today = dayFrom(mesh, 0);
   const record = (kind: string, basis: string, issuerRole: string) => ({

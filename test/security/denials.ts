@@ -4,7 +4,7 @@ import { baselineCase, confirmed, dayFrom, inState, ready, registered, requestFo
 import type { Mesh } from '../e2e/mesh.js';
 
 /**
- * What nobody may, written by hand from the table of actors (domain reference 2, columns Never and Scope) and not from the policy, so
+ * What nobody may, written by hand from the table of actors (docs/concepts/data-protection.md) and not from the policy, so
  * that table and code cannot be wrong together. Through the public door, with requests that would succeed for the right person.
  */
 let mesh: Mesh;

@@ -150,7 +150,7 @@ const registered = (): CaseSnapshot =>
 /** Registered, and nobody has answered yet. */
 export const registeredCase = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot => ({ ...registered(), ...differences });
 
-/** V-0 of domain reference 12: reviewed, supported, ready for decision. */
+/** V-0 of apps/country-risk/rulebook/cases/worked.yaml: reviewed, supported, ready for decision. */
 export const readyCase = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot => ({
   ...registered(),
   review: REVIEW,

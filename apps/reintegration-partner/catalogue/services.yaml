@@ -1,5 +1,5 @@
-# Support services (domain reference 8.1): when each is required, and what a confirmation of it keeps.
-#   requiredWhen  CEL over the coded facts with the helpers of domain reference 4.0; true when the rule cannot know better
+# Support services (docs/reference/generated/codes.md#services): when each is required, and what a confirmation of it keeps.
+#   requiredWhen  CEL over the coded facts with the helpers of docs/development/rulebook.md#conditions; true when the rule cannot know better
 #   counts        what one reservation takes: persons, children, adults, or once for the party (8.2 Units)
 #   keptDays      days from arrival for which the place is kept (8.1, last paragraph); capacity is counted for each of them
 #   genderMatters the partner learns the person's gender with the offer (8.5)
@@ -55,8 +55,8 @@ services:
   SV-25: { requiredWhen: "is(f.exposedGroup, ['yes'])", counts: persons, keptDays: 30 }
   SV-26: { requiredWhen: "may(f.monitoringChoice, ['accepted'])", counts: party, keptDays: 365 }
 
-# Groups that are never empty for an adult (domain reference 8.1): where one is needed and no rule above asks for any of its
-# services, all of them are required.
+# Groups that are never empty for an adult (docs/reference/generated/codes.md#services): where one is needed and no rule above asks for any
+# of its services, all of them are required.
 groups:
   shelter: { services: [SV-03, SV-04], neededWhen: "!is(f.isChild, ['yes']) && notshown(f.safeHousing)" }
   medical: { services: [SV-05], neededWhen: "!is(f.isChild, ['yes'])" }
@@ -64,14 +64,14 @@ groups:
   legal: { services: [SV-16], neededWhen: "!is(f.isChild, ['yes'])" }
   economic: { services: [SV-20, SV-21], neededWhen: "!is(f.isChild, ['yes']) && notshown(f.incomePlan)" }
 
-# Timers of this service (domain reference 3.5).
+# Timers of this service (docs/reference/generated/codes.md#time-limits).
 timers:
   T-04: { answerWorkingDays: 5, remindWorkingDays: 3 }
   T-10: { warnHours: 12, criticalHours: 24 }
   T-11: { months: [1, 3, 6, 12], extraDays: [7], extraMonths: [2] }
   T-12: { graceDays: 10 }
 
-# Domain reference 8.2.
+# See docs/concepts/support.md.
 confirmation:
   validDaysAfterWindow: 3
   reaffirmAfterDays: 30

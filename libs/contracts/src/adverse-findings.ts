@@ -59,7 +59,7 @@ function findings(evidence: readonly EvidenceRecord[], asOf: string, travelling:
     const { evidence: shownBy }: FactDeclaration = FACTS[name];
     const hasRunOut = record.validUntil !== null && record.validUntil < asOf;
     if (hasRunOut && shownBy === record.kind) return [];
-    // Somebody's word answers no finding: most are behind an absolute bar (domain reference 4.2).
+    // Somebody's word answers no finding: most are behind an absolute bar (docs/concepts/evidence.md).
     const answers = evidence.filter(
       ({ kind, outcome, basis, validFrom }) =>
         (kind === record.kind || (hasRunOut && kind === shownBy)) &&

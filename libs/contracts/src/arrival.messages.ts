@@ -32,7 +32,7 @@ abstract class AboutArrival {
   }
 }
 
-/** The named caseworker met the person (domain reference 8.6). */
+/** The named caseworker met the person (docs/concepts/follow-up.md). */
 export class ArrivalConfirmed extends AboutArrival {
   static readonly type: string = 'arrival.confirmed';
   static readonly version: number = 1;

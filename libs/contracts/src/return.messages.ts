@@ -33,13 +33,13 @@ export const MOST_RELATED = 1_000;
 /** Evidence records that a revision is judged by at most. */
 export const MOST_EVIDENCE = 500;
 
-/** Earliest and latest day of travel; "planned date" means every day of it (domain reference F-DT-04). */
+/** Earliest and latest day of travel; "planned date" means every day of it (F-DT-04). */
 export class TravelWindow {
   @IsDay() earliest!: string;
   @IsDay() latest!: string;
 }
 
-/** A person of a return, coded: what beds, determinations and fitness are counted for (domain reference 4.0 Persons). */
+/** A person of a return, coded: what beds, determinations and fitness are counted for (docs/concepts/risk-review.md). */
 export class CodedPerson {
   @IsUUID() personRef!: string;
   @IsIn(['principal', 'accompanying']) role!: 'principal' | 'accompanying';
@@ -50,7 +50,7 @@ export class CodedPerson {
   @IsIn([...FACTS.travelFitness.values, 'unknown']) travelFitness!: string;
   @IsIn([...FACTS.bestInterestsOutcome.values, 'unknown']) bestInterestsOutcome!: string;
   @IsIn(['yes', 'no', 'unknown']) childHeard!: string;
-  /** Of somebody who travels along and turned 18 in the process less than six months ago (domain reference 3.4). */
+  /** Of somebody who travels along and turned 18 in the process less than six months ago (docs/concepts/lifecycle.md). */
   @IsOptional() @IsIn(['yes']) countsAsChild?: 'yes';
 }
 
@@ -276,8 +276,9 @@ export const LEFT_OF_CASE = ['facts', 'codes', 'nothing'] as const;
 export type LeftOfCase = (typeof LEFT_OF_CASE)[number];
 
 /**
- * The person of a closed return was erased, or its record has had its time (domain reference 10): whoever holds anything of it reduces it to
- * `left`. `facts`: coded facts stay, enough others are like them; `codes`: only how the procedure stood and what was decided; `nothing`.
+ * The person of a closed return was erased, or its record has had its time (docs/concepts/data-protection.md): whoever holds anything of it
+ * reduces it to `left`. `facts`: coded facts stay, enough others are like them; `codes`: only how the procedure stood and what was decided;
+ * `nothing`.
  * What was reduced further stays so, and what still arrives of the return is not kept.
  */
 export class ReturnErased {

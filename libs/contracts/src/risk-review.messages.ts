@@ -26,7 +26,8 @@ import type { ServiceCode } from './vocabulary/services.js';
 
 /**
  * What a safeguard still waits for. `alternatives`: any one of them; inside, every group must hold; a group (`svcAny`)
- * holds when at least one of its services is required and every required one of them is confirmed (domain reference 8.1).
+ * holds when at least one of its services is required and every required one of them is confirmed
+ * (docs/reference/generated/codes.md#services).
  * `requiredServices`: SG-34, every required service.
  */
 export interface Residual {
@@ -62,7 +63,7 @@ class ReviewOutcome {
   @IsIn(OVERALL_LEVELS) overallLevel!: OverallLevel;
   /** `RF-02?` = unknown, counted one class lower. */
   @IsArray() @ArrayMaxSize(100) @Matches(/^RF-[0-9]{2}\??$/, { each: true }) factors!: string[];
-  /** Children need four eyes (domain reference 7.4); age in doubt counts as a child. */
+  /** Children need four eyes (docs/concepts/decisions.md); age in doubt counts as a child. */
   @IsBoolean() child!: boolean;
   /** Every safeguard of the rulebook, once. */
   @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => ReviewedSafeguard) safeguards!: ReviewedSafeguard[];

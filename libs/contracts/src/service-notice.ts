@@ -3,7 +3,7 @@ import { SERVICES } from './vocabulary/services.js';
 import type { ServiceCode } from './vocabulary/services.js';
 import { addWorkingDays } from './working-days.js';
 
-/** The first day on which a service asked for today can begin at its usual notice (domain reference 8.1, Lead). */
+/** The first day on which a service asked for today can begin at its usual notice (docs/reference/generated/codes.md#services). */
 export function readyFrom(code: ServiceCode, today: string): string {
   const { days, kind } = SERVICES[code].lead;
   const start = new Date(`${today}T00:00:00Z`);

@@ -74,7 +74,7 @@ export class SupportConfirmed {
   @IsCountryCode() country!: string;
   @IsOptional() @IsRegionCode() region!: string | null;
   @IsISO8601() validUntil!: string;
-  /** Holds SV-23 and leads (domain reference 8.2 Split). */
+  /** Holds SV-23 and leads (docs/concepts/support.md). */
   @IsBoolean() lead!: boolean;
   /** The partner has no account: what it is to hear is told to the liaisons. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() byLiaison?: boolean;
@@ -214,7 +214,7 @@ export class SupportStandingQuestion {
   @ValidateNested({ each: true })
   @Type(() => HeardConditions)
   heardConditions?: HeardConditions[];
-  /** Services that count as covered because the person declined them (domain reference 8.2). */
+  /** Services that count as covered because the person declined them (docs/concepts/support.md). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
   /** Asked at the departure: whoever leads must stand by the hour of arrival too. */
   @IsOptional() @IsBoolean() departing?: boolean;

@@ -48,7 +48,7 @@ export const PARTS = {
 export const mayDoPart = (part: keyof typeof PARTS, roles: readonly string[]): boolean =>
   PARTS[part].who.some((role) => roles.includes(role));
 
-/** Contacts of domain reference 9 that are no roles. */
+/** Contacts of docs/reference/generated/alerts.md that are no roles. */
 const OUTSIDE_CONTACTS = ['authority-head', 'monitor-lead', 'oversight-body', 'supervisory-authority', 'leg-contact'] as const;
 /** Whom an alert may call. */
 export const DUTIES: readonly string[] = [...ROLES, ...OUTSIDE_CONTACTS];

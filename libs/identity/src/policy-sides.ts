@@ -4,7 +4,7 @@ import { relationsOf } from './policy.js';
 import type { Act, Relation } from './policy.js';
 
 /**
- * Sides that one account does not stand on together (domain reference 2, column Never and separation of duties): whoever returns
+ * Sides that one account does not stand on together (docs/concepts/data-protection.md): whoever returns
  * people does not oversee it, whoever runs the system sees no case. A token that names roles of two sides is refused at the door.
  */
 export const SIDES = {
@@ -19,7 +19,7 @@ export const SIDES = {
 
 export type Side = keyof typeof SIDES;
 
-/** A partner is in the country of origin, and is told less than anybody else (domain reference 8.5). */
+/** A partner is in the country of origin, and is told less than anybody else (docs/concepts/support.md). */
 export const isPartner = ({ roles }: { readonly roles: readonly Role[] }): boolean => SIDES.support.some((role) => roles.includes(role));
 
 /** The sides that these roles belong to, in the order of the table. */
@@ -49,7 +49,7 @@ export interface Separation {
   readonly problem: string;
 }
 
-/** Separation of duties (domain reference 2): who must be two people. */
+/** Separation of duties (docs/concepts/data-protection.md): who must be two people. */
 export const SEPARATIONS: readonly Separation[] = [
   {
     acts: ['return.decide', 'return.second-approve'],

@@ -7,7 +7,7 @@ const WHOLE_FILE = [...AUTHORITY, 'representative', 'guardian'] as const;
 const CASE = [...WHOLE_FILE, 'monitor'] as const;
 
 /**
- * Parts of a case that not everybody is shown who may read it (domain reference 2, column Sees; 8.5). Whatever is not named here
+ * Parts of a case that not everybody is shown who may read it (docs/concepts/data-protection.md). Whatever is not named here
  * is shown to everybody with `return.read` on the case; of an identity, names and contact to everybody with `return.read-identity`.
  */
 export const VIEWS = {
@@ -88,7 +88,7 @@ const OFFER = [
 ] as const;
 
 /**
- * What a partner is told of a request for support, by moment (domain reference 8.5): needs and weeks while it is asked, the planned
+ * What a partner is told of a request for support, by moment (docs/concepts/support.md): needs and weeks while it is asked, the planned
  * date once it has confirmed. Name and contact come with `handover.read` alone.
  */
 export const PARTNER_SEES = {

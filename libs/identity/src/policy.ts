@@ -59,8 +59,8 @@ const allBut = (refusal: string, ...ended: readonly ReturnState[]) => ({
 });
 
 /**
- * Who may do what, to what, in which relation to it and in which state (domain reference 2; design 7 and 10). Rights are named acts;
- * this is the whole table, and every service asks it. A caller holds the union of what its roles allow. The facts of the case
+ * Who may do what, to what, in which relation to it and in which state (docs/concepts/data-protection.md; design 7 and 10). Rights are
+ * named acts; this is the whole table, and every service asks it. A caller holds the union of what its roles allow. The facts of the case
  * (safeguards, separation of duties, signatures) are judged besides, by the use cases and by the guard in the database.
  */
 export const POLICY = {

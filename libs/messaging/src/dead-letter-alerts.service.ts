@@ -71,7 +71,7 @@ export class DeadLetterAlerts {
     });
   }
 
-  /** The persons of these cases were erased: what nobody could deal with may hold facts of them too (domain reference 10). */
+  /** The persons of these cases were erased: what nobody could deal with may hold facts of them too (docs/concepts/data-protection.md). */
   async forget(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length > 0) await this.remove(tx, await lettersAbout(tx, caseRefs));
   }

@@ -14,7 +14,7 @@ export interface Signer {
   readonly person?: string | null | undefined;
 }
 
-/** Two accounts of one person are one pair of eyes (domain reference 2), wherever a second signature is asked for. */
+/** Two accounts of one person are one pair of eyes (docs/concepts/data-protection.md), wherever a second signature is asked for. */
 @Injectable()
 export class OtherEyes {
   constructor(private readonly client: RabbitMqClient) {}

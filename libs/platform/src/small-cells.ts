@@ -1,4 +1,4 @@
-/** Counts below this could be somebody (domain reference 10, Small cells). */
+/** Counts below this could be somebody (docs/concepts/data-protection.md). */
 const SMALLEST = 5;
 /** Of fewer than this a rate says more about chance than about a place. */
 const LEAST_FOR_RATE = 20;

@@ -8,7 +8,7 @@ export interface Atom {
   /** Place among the atoms of its condition: what a compact trace names it by. */
   readonly index: number;
   readonly kind: 'fact' | 'flag' | 'level' | 'evidence' | 'finding' | 'service' | 'deferred';
-  /** In the notation of the domain reference: `maybe(threatsReceived)`, `ev(EV-03)`. */
+  /** In the notation of docs/development/rulebook.md: `maybe(threatsReceived)`, `ev(EV-03)`. */
   readonly text: string;
   /** The fact, flag, level, evidence kind or deferred name it looks at; for services the group. */
   readonly subject: string;
@@ -21,7 +21,7 @@ export interface Atom {
   count(reading: Reading): Count;
 }
 
-/** For whom a condition is evaluated: inside an absolute bar `stated` evidence counts for nothing (domain reference 4.2). */
+/** For whom a condition is evaluated: inside an absolute bar `stated` evidence counts for nothing (docs/concepts/evidence.md). */
 export interface Asker {
   readonly safeguard: string | null;
   readonly bar: boolean;
@@ -127,7 +127,7 @@ function neverCounted(): never {
   throw new Error('only factors are counted, and they are made of facts and flags');
 }
 
-/** `unknown` ranks with the worst (domain reference 6): an unread level is at least everything. */
+/** `unknown` ranks with the worst (docs/concepts/destinations.md): an unread level is at least everything. */
 export function levelAtom(level: string, scale: readonly string[], floor: string): Atom {
   const least = scale.indexOf(floor);
   const test = (reading: Reading): boolean => {

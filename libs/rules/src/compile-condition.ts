@@ -26,10 +26,10 @@ export interface Condition {
 
 const NOBODY: Asker = { safeguard: null, bar: false };
 
-/** What a helper is asked about: who belongs to an exposed group is nobody's to ask (domain reference 4.0, Disclosure-only). */
+/** What a helper is asked about: who belongs to an exposed group is nobody's to ask (docs/development/rulebook.md#conditions). */
 type About = 'fact' | 'flag' | 'disclosure';
 
-/** Why a helper may not stand in a condition of that purpose (domain reference 4.0); null = it may. */
+/** Why a helper may not stand in a condition of that purpose (docs/development/rulebook.md#conditions); null = it may. */
 function unlawful(purpose: Purpose, helper: string, negated: boolean, about: About): string | null {
   if (about === 'disclosure' && purpose === 'met') return 'nobody is made to disclose in order to satisfy a safeguard';
   if (about === 'disclosure' && negated) return 'a disclosure never switches a rule off, and silence never switches one on';

@@ -1,6 +1,6 @@
 import type { FactDeclaration } from '@safeguard/contracts';
 
-/** The evidence without which a stated value reads unknown (domain reference 4.0, "Reassuring values need evidence"). */
+/** The evidence without which a stated value reads unknown (docs/development/rulebook.md#conditions, "Reassuring values need evidence"). */
 export interface Gate {
   readonly evidence: string;
   /** Only these values need it; absent: every value that reassures. */
@@ -20,17 +20,17 @@ export interface RuleEnvironment {
   readonly levels: ReadonlyMap<string, readonly string[]>;
   /** Booleans that are resolved elsewhere (`r.requiredServicesConfirmed`): they stay open in a partial evaluation. */
   readonly deferred: ReadonlySet<string>;
-  /** Values that wait for somebody's act (domain reference 5.1). */
+  /** Values that wait for somebody's act (docs/concepts/risk-review.md#safeguards). */
   readonly pending: Readonly<Record<string, readonly string[] | undefined>>;
   readonly gates: Readonly<Record<string, Gate | undefined>>;
-  /** The fact that an adverse finding of a kind sets (domain reference 4.2): while the fact waits for an act, so does the finding. */
+  /** The fact that an adverse finding of a kind sets (docs/concepts/evidence.md): while the fact waits for an act, so does the finding. */
   readonly findings?: Readonly<Record<string, string | undefined>>;
   /** Named sub-conditions such as `own`, in CEL. */
   readonly definitions: Readonly<Record<string, string>>;
 }
 
 /**
- * What a condition is for, and so which readings it may use (domain reference 4.0):
+ * What a condition is for, and so which readings it may use (docs/development/rulebook.md#conditions):
  * `applies` (also: when a service is required) must be true of everything unknown, `met` of nothing unknown; `factor` is three-valued.
  */
 export type Purpose = 'applies' | 'met' | 'factor';

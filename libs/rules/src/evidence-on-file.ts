@@ -27,7 +27,10 @@ export interface EvidenceQuestion {
   readonly lastDay: string | null;
   /** Whom a record of that kind must concern, given what is on file of it; `[]` = nobody in particular. */
   personsFor(kind: string, records: readonly EvidenceRecord[]): readonly string[];
-  /** Documents of a kind dated on or before that day no longer count (a later crisis, domain reference 4.2 EV-01); by `EV-13 SG-13` within that safeguard only. */
+  /**
+   * Documents of a kind dated on or before that day no longer count (a later crisis, docs/concepts/evidence.md EV-01); by `EV-13 SG-13`
+   * within that safeguard only.
+   */
   readonly overtakenBy?: Readonly<Record<string, string | undefined>>;
 }
 
@@ -58,7 +61,7 @@ const concerns = (persons: readonly string[] | undefined, person: string | null)
 const isLater = (a: string | null, b: string | null): boolean => b !== null && (a === null || a > b);
 
 /**
- * Reads a file as `ev(x)` does (domain reference 4.2): favourable, dated not later than today, valid through the later of today and
+ * Reads a file as `ev(x)` does (docs/concepts/evidence.md): favourable, dated not later than today, valid through the later of today and
  * the last day of the travel window, for every person it must concern. A later adverse finding outweighs an earlier favourable one.
  */
 export class DatedEvidence implements EvidenceOnFile {

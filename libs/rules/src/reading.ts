@@ -11,8 +11,8 @@ export interface EvidenceOnFile {
 }
 
 /**
- * How unknowns are read (domain reference 5.1). `record`: as they stand, cautiously. `optimistic`: every unknown fact reassures and
- * every missing evidence is there. `pending`: besides, everything that waits for somebody's act turned out well.
+ * How unknowns are read (docs/concepts/risk-review.md#safeguards). `record`: as they stand, cautiously. `optimistic`: every unknown fact
+ * reassures and every missing evidence is there. `pending`: besides, everything that waits for somebody's act turned out well.
  */
 export type Mode = 'record' | 'optimistic' | 'pending';
 

@@ -1,7 +1,10 @@
 import { DAY_MS, EVIDENCE_KINDS } from '@safeguard/contracts';
 import type { EvidenceKind, EvidenceRecord, Facts, IssuerRole } from '@safeguard/contracts';
 
-/** V-0 of domain reference 12 as an officer states it: an invented adult, own wish, nothing dangerous known. Derived facts are left to intake. */
+/**
+ * V-0 of apps/country-risk/rulebook/cases/worked.yaml as an officer states it: an invented adult, own wish, nothing dangerous known.
+ * Derived facts are left to intake.
+ */
 const BASELINE_FACTS: Facts = {
   identificationStatus: 'confirmed',
   identificationChallenge: 'none',

@@ -1,5 +1,5 @@
-# The case every other starts from: V-0 of domain reference 12. An invented adult who wishes to go home, counselled and advised,
-# nothing dangerous known, every fact known, destination moderate, all evidence valid, all required services confirmed.
+# The case every other starts from: V-0 of apps/country-risk/rulebook/cases/worked.yaml. An invented adult who wishes to go home, counselled
+# and advised, nothing dangerous known, every fact known, destination moderate, all evidence valid, all required services confirmed.
 facts:
   identificationStatus: confirmed
   identificationChallenge: none

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Children (domain reference 5.3, P4). A parent, a guardian, a determination and a safe place: each is asked for by itself.
+# Children (docs/reference/generated/rulebook.md, P4). A parent, a guardian, a determination and a safe place: each is asked for by itself.
 - id: child-all-done
   title: An unaccompanied girl of fourteen for whom everything is in place
   why: It still takes a case conference and two pairs of eyes.

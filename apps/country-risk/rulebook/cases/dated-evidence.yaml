@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Evidence with its dates, read on a day for a travel window (domain reference 4.2). `with` replaces what is on file of that kind.
+# Evidence with its dates, read on a day for a travel window (docs/concepts/evidence.md). `with` replaces what is on file of that kind.
 - id: dated-ends-early
   title: The fitness certificate ends a day before the window does
   asOf: 2026-03-10

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../cases.schema.json
-# The place: crisis, advisories, suspensions, gaps of the profile, and its level against that of the person (domain reference 6, 7.3).
+# The place: crisis, advisories, suspensions, gaps of the profile, and its level against that of the person (docs/concepts/destinations.md,
+# docs/reference/generated/rulebook.md#overall-level).
 - id: place-crisis-maybe
   title: An orange alert, and nobody knows whether it touches the region
   destination: { flags: { crisisEvent: unknown, regionAffected: unknown } }

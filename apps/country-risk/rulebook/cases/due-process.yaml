@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Identification, reflection, asylum, legal basis, consent, alternatives (domain reference 5.3, P2 and P3).
+# Identification, reflection, asylum, legal basis, consent, alternatives (docs/reference/generated/rulebook.md, P2 and P3).
 - id: process-court-own
   title: The refusal of identification is before a court, and the person wishes to go
   why: The record is secured and the case can be finished in absence.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Several persons travel: what is derived over them is the least favourable, and some papers must be there for each (domain reference 4.0).
+# Several persons travel: what is derived over them is the least favourable, and some papers must be there for each
+# (docs/concepts/risk-review.md).
 - id: family-second-paper
   title: The papers of the mother are checked, those of the child are not
   facts: { dependentChildren: yes }

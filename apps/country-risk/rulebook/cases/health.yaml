@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Illness, pregnancy, disability, age (domain reference 5.3: SG-28, SG-29, SG-36, SG-37).
+# Illness, pregnancy, disability, age (docs/reference/generated/rulebook.md: SG-28, SG-29, SG-36, SG-37).
 - id: health-conditions
   title: Fit to travel with conditions
   facts: { travelFitness: fit-with-conditions }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Proceedings, remedies, documents, disclosure, journey, follow-up (domain reference 5.3, P5 to P7).
+# Proceedings, remedies, documents, disclosure, journey, follow-up (docs/reference/generated/rulebook.md, P5 to P7).
 - id: court-from-abroad
   title: Her testimony is needed, and the court hears her by video
   facts: { proceedings: trial, presenceNeeded: yes }

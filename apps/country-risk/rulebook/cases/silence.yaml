@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../cases.schema.json
-# What nobody knows never counts as safe (domain reference 4.0): it asks for an answer, for support, or for a paper, and bars where it must.
+# What nobody knows never counts as safe (docs/concepts/risk-review.md): it asks for an answer, for support, or for a paper, and bars where
+# it must.
 - id: silence-registered
   title: An enforced return is registered and nothing else is known
   why: The first test of the rulebook. Everything that applies is open, nothing is adverse, and the level is high by what nobody asked.

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../cases.schema.json
-# The worked examples of domain reference 12, written by their differences from the baseline.
+# Worked examples, written by their differences from the baseline.
 # facts: what is different (unknown = nobody knows). without: evidence that is not on file; all other kinds are valid.
 # destination: moderate without flags unless said. unconfirmed: services that no partner has confirmed; all others are.
-# expect.also: applies besides the safeguards that always do, and is satisfied. expect.open: each with its standing (domain reference 5.1).
+# expect.also: applies besides the safeguards that always do, and is satisfied. expect.open: each with its standing
+# (docs/concepts/risk-review.md#safeguards).
 # expect.services: required besides the eight that always are.
 - id: V-0
   title: Baseline

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# Domain reference 13. Ratification, reservations and national law decide what binds whom. `verify: true` = check before relying on it.
+# See docs/reference/generated/rulebook.md#sources. Ratification, reservations and national law decide what binds whom. `verify: true` =
+# check before relying on it.
 kind: bibliography
 instruments:
   ODIHR:

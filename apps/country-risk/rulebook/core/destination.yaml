@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# Domain reference 6. A dimension takes the worst level of its fresh indicators; no average, no weight.
+# See docs/concepts/destinations.md. A dimension takes the worst level of its fresh indicators; no average, no weight.
 # `cutoffs`: higher-is-worse: a value at or above a bound has that level; higher-is-better: at or above a bound has that
 # level, below the last one it is `below`. `classes`: the publisher's own classes.
 kind: destination

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# Domain reference 7.1. Counted once each when the condition is yes; unknown counts one class lower (levels.yaml).
+# See docs/reference/generated/rulebook.md#risk-factors. Counted once each when the condition is yes; unknown counts one class lower
+# (levels.yaml).
 kind: factors
 factors:
   - code: RF-01

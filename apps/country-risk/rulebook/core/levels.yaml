@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# Domain reference 7. A level guides people and adds safeguards; it never removes one.
+# See docs/concepts/risk-review.md#risk-levels. A level guides people and adds safeguards; it never removes one.
 kind: levels
 # 7.1: an unknown factor counts one class lower.
 unknownCountsAs: { grave: major, major: minor, minor: none }

@@ -13,7 +13,7 @@ safeguards:
     effect: absolute-bar
     lift: none
     applies: maybe(f.isChild) || maybe(f.dependentChildren) || against('EV-18')
-    # The domain reference asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
+    # The base rule asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
     met: >-
       is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18')
     sources:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# How facts and evidence are read (domain reference 4.0, 4.2). Which evidence gates which fact is declared with the fact
-# itself (libs/contracts, FACTS); here is what the vocabulary cannot say.
+# How facts and evidence are read (docs/concepts/risk-review.md, docs/concepts/evidence.md). Which evidence gates which fact is declared
+# with the fact itself (libs/contracts, FACTS); here is what the vocabulary cannot say.
 kind: reading
 definitions:
   own: is(f.returnBasis, ['voluntary', 'assisted-voluntary'])

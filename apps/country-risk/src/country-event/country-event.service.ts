@@ -209,7 +209,10 @@ export function checkRegion(country: string, region: string | null): void {
   if (detail !== null) throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
 }
 
-/** Without a crisis no region counts as affected (domain reference 6): the entry would be listed, raise its alert, and hold nobody. */
+/**
+ * Without a crisis no region counts as affected (docs/concepts/destinations.md): the entry would be listed, raise its alert, and hold
+ * nobody.
+ */
 async function requireCrisis(tx: Tx, { country, region, from, until }: CountryEventDto): Promise<void> {
   const inCrisis = await regionsInCrisis(tx, country, from, until ?? null);
   if (inCrisis.some((each) => each === null || region == null || regionContains(each, region) !== 'no')) return;

@@ -26,7 +26,7 @@ const travellers = (met: readonly MetReturn[]): Map<string, string | null> =>
 
 /**
  * AL-08: one for an event where open returns lead or pass, for everybody whom it concerns, and a critical one for each person who is on the
- * way or sets out within three days, for those who can divert, hold or turn back (domain reference 3.4). Which partner waits for whom
+ * way or sets out within three days, for those who can divert, hold or turn back (docs/concepts/lifecycle.md). Which partner waits for whom
  * country-risk does not know: partners hear of the country.
  */
 export function eventAttentions(event: EnteredEvent, found: readonly MetReturn[], at: Date): AttentionRaised[] {

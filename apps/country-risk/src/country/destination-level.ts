@@ -5,7 +5,7 @@ import { firstMatch } from './first-match.js';
 /** Level of each dimension, D1 to D10. */
 export type Dimensions = Readonly<Record<string, DestinationLevel>>;
 
-/** Domain reference 6, Destination level: first match, an unknown dimension counts as one high. */
+/** See docs/concepts/destinations.md: first match, an unknown dimension counts as one high. */
 export function destinationLevel(dimensions: Dimensions, rules: DestinationRules): DestinationLevel {
   const countOf = ({ of, levels }: DimensionCount): number =>
     rules.dimensions.filter(({ code, kind }) => {

@@ -16,7 +16,7 @@ export interface EditionExtension {
   readonly source: string;
 }
 
-/** One value of one indicator, with where it comes from (domain reference 6: every value keeps these). */
+/** One value of one indicator, with where it comes from (docs/concepts/destinations.md: every value keeps these). */
 export interface IndicatorValue {
   readonly indicator: string;
   /** ISO 3166-2; null = the whole country. */

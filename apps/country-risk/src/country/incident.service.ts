@@ -21,8 +21,8 @@ import type { HarmReport, IncidentCount } from './incident.queries.js';
 const keyOf = ({ country, latestQuarter, cases }: IncidentCount): string => `AL-42:${country}:${latestQuarter}:${String(roundedUp(cases))}`;
 
 /**
- * Harm after a return marks the destination (domain reference 3.4). A mark is one partner's word and stands beside the versions of the
- * profile: no review reads it. What follows from it is for an analyst to say.
+ * Harm after a return marks the destination (docs/concepts/follow-up.md). A mark is one partner's word and stands beside the versions of
+ * the profile: no review reads it. What follows from it is for an analyst to say.
  */
 @Injectable()
 export class IncidentService {

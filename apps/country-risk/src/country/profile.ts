@@ -56,7 +56,10 @@ export interface RegionNote {
 const aheadOf = (day: string, { againstAheadDays = 0 }: DestinationRules): string => addDays(day, -againstAheadDays);
 const countsFrom = ({ value, from }: FlagEntry, rules: DestinationRules): string => (value === 'no' ? from : aheadOf(from, rules));
 
-/** The day on which the latest crisis anywhere in a country began, or is about to: who passes it may meet it (EV-01, domain reference 4.2). */
+/**
+ * The day on which the latest crisis anywhere in a country began, or is about to: who passes it may meet it (EV-01,
+ * docs/concepts/evidence.md).
+ */
 export function crisisOnTheWay({ flags }: ProfileSnapshot, rules: DestinationRules, today: string): string | null {
   const begun = flags.filter((one) => one.flag === 'crisisEvent' && one.value === 'yes' && countsFrom(one, rules) <= today);
   return latest(begun.map(({ from }) => from));
@@ -161,7 +164,9 @@ function concerns(said: { readonly region: string | null; readonly isWorrying: b
   return contains === 'yes' || (contains === 'unknown' && said.isWorrying);
 }
 
-/** Flags as they hold together: nobody can say what an event touches while it is not sure that there is one (domain reference 6). */
+/**
+ * Flags as they hold together: nobody can say what an event touches while it is not sure that there is one (docs/concepts/destinations.md).
+ */
 export function flagsTogether(flags: Readonly<Record<string, Tri>>, rules: DestinationRules): Record<string, Tri> {
   const isMaybe = (code: string | undefined): boolean => code !== undefined && (flags[code] ?? 'unknown') === 'unknown';
   const doubtful = rules.flags.filter(({ unknownWhileMaybe }) => isMaybe(unknownWhileMaybe));
@@ -181,7 +186,8 @@ function readFlags(entries: readonly FlagEntry[], rules: DestinationRules, indic
       : watchedBy.every((look) => current.some((one) => one.region === null && one.indicator === look));
   const of = (code: string): FlagEntry[] => entries.filter(({ flag }) => flag === code);
   const flags = Object.fromEntries(rules.flags.map((rule) => [rule.code, readFlag(of(rule.code), isWatched(rule) ? 'no' : 'unknown')]));
-  // Domain reference 6: while nobody said whether an event touches the region, that is unknown; without an event it does not.
+  // See docs/concepts/destinations.md: while nobody said whether an event touches the region, that is unknown; without an event it does
+  // not.
   const crises = of('crisisEvent').filter(({ value }) => value !== 'no');
   // A crisis on record does not show that there is no other: a feed of floods knows no wars.
   const isLookedAt = of('crisisEvent').length > crises.length || rules.flags.some((rule) => rule.code === 'crisisEvent' && isWatched(rule));
@@ -268,8 +274,8 @@ export function isWarnedSince(notes: readonly RegionNote[], region: string, day:
 }
 
 /**
- * EV-01 falls with a later crisis that touches the region, and does not rise again when the crisis is over (domain reference 4.2). One that
- * was over before anybody said what it touched counts as having touched it: while it lasts, SG-11 waits for that answer.
+ * EV-01 falls with a later crisis that touches the region, and does not rise again when the crisis is over (docs/concepts/evidence.md). One
+ * that was over before anybody said what it touched counts as having touched it: while it lasts, SG-11 waits for that answer.
  */
 function crisisSince(said: readonly FlagEntry[], rules: DestinationRules, today: string): string | null {
   const begun = (code: string, wanted: Tri): FlagEntry[] =>
@@ -322,8 +328,8 @@ function worseSince(
 }
 
 /**
- * Domain reference 6: levels, flags and ages as of a day, for a region of the country (null = unknown: the worst of country and
- * regions). Pure, so that an old review can be read again.
+ * See docs/concepts/destinations.md: levels, flags and ages as of a day, for a region of the country (null = unknown: the worst of country
+ * and regions). Pure, so that an old review can be read again.
  */
 export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, today: string, region: string | null): DestinationReading {
   const noted = notesFor(snapshot.notes, region, rules);

@@ -26,7 +26,7 @@ import type { StoredOverride } from './region-override.queries.js';
 import type { EnteredOverrideView, OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
 import { requireSameAsker, SecondAnalystService } from './second-analyst.service.js';
 
-/** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
+/** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (docs/concepts/destinations.md). */
 const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
 
 type Lowering = Pick<StoredOverride, 'country' | 'region' | 'level' | 'from' | 'noteId'>;

@@ -5,7 +5,10 @@ import { raisedByAdded } from './added-indicator.js';
 import { isWorseValue, levelOfValue, outranks, readDimensions, worst } from './dimension-level.js';
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
-/** An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence (domain reference 6). */
+/**
+ * An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence
+ * (docs/concepts/destinations.md).
+ */
 export interface RegionOverride {
   /** ISO 3166-2. */
   readonly region: string;

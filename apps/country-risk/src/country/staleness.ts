@@ -1,6 +1,6 @@
 import { dayOf } from '@safeguard/contracts';
 
-/** First day on which a value is no longer used: its age runs from the end of the reference period (domain reference 6, Staleness). */
+/** First day on which a value is no longer used: its age runs from the end of the reference period (docs/concepts/destinations.md). */
 export function staleOn(referenceEnd: string, months: number): string {
   const end = new Date(`${referenceEnd}T00:00:00Z`);
   const day = end.getUTCDate();

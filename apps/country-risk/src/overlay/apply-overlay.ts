@@ -4,7 +4,7 @@ import type { RulePlace } from '@safeguard/rules';
 import { NOTED_KIND } from '../country/profile.js';
 import type { OverlayRules, RulebookContent, SafeguardRule, StrengthenedRule } from '../rulebook/rulebook-content.js';
 
-/** Mildest first (domain reference 5.1). */
+/** Mildest first (docs/concepts/risk-review.md#safeguards). */
 const EFFECTS: readonly SafeguardEffect[] = ['advisory', 'senior-review', 'blocks', 'absolute-bar'];
 /** Narrowest first: nobody, a senior officer's note, a lift L1. */
 const LIFTS: readonly SafeguardRule['lift'][] = ['none', 'senior-note', 'L1'];

@@ -16,7 +16,10 @@ const NOT_ADDED: Readonly<Record<string, string>> = {
   reading: 'facts and evidence are read as in the core; validDays shortens how long a paper holds',
 };
 
-/** Refuses by name what an overlay has no word for (domain reference, preamble: stricter, never milder). @param placeOf from a path in the file */
+/**
+ * Refuses by name what an overlay has no word for (docs/development/rulebook.md: stricter, never milder). @param placeOf from a path in the
+ * file
+ */
 export function refuseWeakening(written: Fields, placeOf: (path: readonly (string | number)[], rule: string) => RulePlace): void {
   for (const name of Object.keys(NOT_ADDED)) {
     if (name in written) throw new RuleError(NOT_ADDED[name] ?? '', placeOf([name], name));

@@ -14,7 +14,10 @@ export interface CaseFile {
   readonly rulebook: Rulebook;
 }
 
-/** One reading of a case. The levels of a reading are those of its own facts (domain reference 5.1, 7), worked out when a rule asks. */
+/**
+ * One reading of a case. The levels of a reading are those of its own facts (docs/concepts/risk-review.md#safeguards), worked out when a
+ * rule asks.
+ */
 export class CaseReading implements Reading {
   readonly facts: Facts;
   readonly flags: Readonly<Record<string, string>>;

@@ -43,7 +43,7 @@ const NOWHERE: DestinationReading = {
   crisisNow: null,
 };
 
-/** Facts that adverse findings set: a finding waits while its fact does (domain reference 4.2). */
+/** Facts that adverse findings set: a finding waits while its fact does (docs/concepts/evidence.md). */
 const SET_BY_FINDINGS = Object.values(ADVERSE_SETS).map(([fact]) => fact);
 
 /** Raised whenever a signature comes to tell more files apart: those that are stored are then shared no longer. */

@@ -6,7 +6,7 @@ const SITUATIONS_OF_CHILDREN: readonly unknown[] = ['with-parent', 'separated', 
 const isUnknown = (value: unknown): boolean => value === undefined || value === 'unknown';
 
 /**
- * Facts that intake derives, where a case comes from elsewhere (domain reference F-ID-06, F-PR-07). Whoever anything says is a child is
+ * Facts that intake derives, where a case comes from elsewhere (F-ID-06, F-PR-07). Whoever anything says is a child is
  * read as one, also where `isChild` says no: contradictions are refused at entry, and must not end as a child returned like an adult.
  * Where nobody knows the age, or whether it is in doubt, nobody knows that the person is no child either.
  */

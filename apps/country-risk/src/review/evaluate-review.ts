@@ -76,7 +76,7 @@ function reviewSafeguard(rule: CompiledSafeguard, readings: Readings, windowKnow
   const resolution = rule.met.isPartial ? resolve(rule.met, record) : null;
   if (resolution !== null && 'needs' in resolution) {
     const residual = residualOf(resolution.needs, rule, readings);
-    // Support for a day that nobody knows is not confirmed: SG-34 stands unanswered (domain reference F-DT-04).
+    // Support for a day that nobody knows is not confirmed: SG-34 stands unanswered (F-DT-04).
     const isOpen = residual.requiredServices === true && !windowKnown;
     const safeguard = reviewed(rule, isOpen ? 'open' : 'residual');
     if (isOpen) safeguard.standing = residual.standingUnasked;

@@ -3,8 +3,8 @@ import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
 
 /**
- * What an approval is given for (domain reference 3.1, state 8): levels, safeguards with their standing, residuals. Dates are no part of
- * it. Lists in the order of the rulebook, so equal outcomes are equal bytes.
+ * What an approval is given for (docs/concepts/lifecycle.md#states): levels, safeguards with their standing, residuals. Dates are no part
+ * of it. Lists in the order of the rulebook, so equal outcomes are equal bytes.
  */
 export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 'safeguards'>): string {
   return digestOf(

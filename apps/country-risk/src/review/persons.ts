@@ -21,7 +21,7 @@ const NOT_LISTED = '';
 
 /**
  * Everybody on the list who may be a child. Where the facts leave room for one travelling along and the list shows none, it is somebody
- * who turned 18 on the way and keeps the safeguards of a child (domain reference 3.4), or a child that nobody has listed.
+ * who turned 18 on the way and keeps the safeguards of a child (docs/concepts/lifecycle.md), or a child that nobody has listed.
  */
 function childrenAmong(persons: readonly CodedPerson[], facts: Facts): string[] {
   const children = persons.filter((person) => mayBeChild(person, facts));
@@ -42,7 +42,7 @@ function takenOffUnanswered(persons: readonly CodedPerson[], records: readonly E
 }
 
 /**
- * Whom a record of a kind must concern (domain reference 4.0, Persons): everybody, every child, or the principal, and then everybody whom
+ * Whom a record of a kind must concern (docs/concepts/families.md): everybody, every child, or the principal, and then everybody whom
  * one was against: a real risk for the daughter bars the return of her mother, until something later of that kind speaks for the daughter.
  */
 export function personsConcerned(
@@ -62,7 +62,7 @@ export function personsConcerned(
   };
 }
 
-/** Records that count: for a child, or somebody who may be one, consent is the guardian's to give (domain reference 4.2 EV-12). */
+/** Records that count: for a child, or somebody who may be one, consent is the guardian's to give (docs/concepts/evidence.md EV-12). */
 export function recordsGiven(
   { facts, evidence }: ReviewCase,
   { givenByGuardian = [] }: ReadingRules['evidence'],
@@ -73,7 +73,7 @@ export function recordsGiven(
   );
 }
 
-/** Facts that are derived over everybody who travels, or over every child, least favourable first (domain reference 4.0, Persons). */
+/** Facts that are derived over everybody who travels, or over every child, least favourable first (docs/concepts/families.md). */
 export function factsOfAll(facts: Facts, persons: readonly CodedPerson[]): Facts {
   const others = persons.filter(({ role }) => role === 'accompanying');
   if (others.length === 0) return facts;

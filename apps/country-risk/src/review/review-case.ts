@@ -4,7 +4,7 @@ import type { CodedPerson, EvidenceRecord, Facts, FactsOnRecord } from '@safegua
 export interface ReviewCase {
   readonly facts: Facts;
   readonly evidence: readonly EvidenceRecord[];
-  /** null = unknown: SG-34 and SG-35 stand unanswered (domain reference F-DT-04). */
+  /** null = unknown: SG-34 and SG-35 stand unanswered (F-DT-04). */
   readonly travelWindow: { readonly earliest: string; readonly latest: string } | null;
   readonly persons: readonly CodedPerson[];
   /** ISO 3166-1 code of the State whose authority plans the return: what that State adds to the core applies. Absent = not known. */

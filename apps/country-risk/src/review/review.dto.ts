@@ -11,7 +11,7 @@ import type { ReviewOfCase } from './review-of-case.js';
 const TRUTH = ['no', 'unknown', 'yes'] as const;
 
 class BecauseView {
-  /** The sub-expression that decided, in the notation of the domain reference. */
+  /** The sub-expression that decided, in the notation of docs/development/rulebook.md. */
   @ApiProperty({ example: 'maybe(threatsReceived)' }) expression!: string;
   /** What was stated, where it looks at a fact or a flag. */
   @ApiProperty({ required: false, type: Object }) value?: unknown;

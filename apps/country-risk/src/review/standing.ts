@@ -7,7 +7,7 @@ import type { CaseReading } from './case-reading.js';
 /** Readings of one case, made when first asked for. */
 export type Readings = (mode: Mode, servicesThere: boolean) => CaseReading;
 
-/** Why an open safeguard stands (domain reference 5.1): computed, never typed in. */
+/** Why an open safeguard stands (docs/concepts/risk-review.md#safeguards): computed, never typed in. */
 export function standingOf(safeguard: CompiledSafeguard, readings: Readings, servicesThere: boolean): Standing {
   const stands = (mode: Mode): boolean => {
     const reading = readings(mode, servicesThere);

@@ -68,7 +68,7 @@ function boundProblems({ destination }: RulebookContent): Found[] {
   );
 }
 
-/** Where the tables of a rulebook break the laws of domain reference 7.4 for tables; empty = nowhere. */
+/** Where the tables of a rulebook break the laws of docs/concepts/decisions.md for tables; empty = nowhere. */
 export function brokenLaws(content: RulebookContent): BrokenLaw[] {
   const { levels, destination } = content;
   return [

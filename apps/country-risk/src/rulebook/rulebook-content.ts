@@ -131,7 +131,7 @@ export interface IndicatorRule {
   readonly confirm?: { readonly level: KnownLevel; readonly indicator: string; readonly atLeast: number; readonly otherwise: KnownLevel };
   /** Shown beside the others, changes no level. */
   readonly shownOnly?: boolean;
-  /** A region's own fresh figure decides the dimension there, whatever the values of its country (domain reference 6, Region overrides). */
+  /** A region's own fresh figure decides the dimension there, whatever the values of its country (docs/concepts/destinations.md). */
   readonly decidesRegion?: boolean;
   /** Absent in rulebooks in which a region's figure, or the one that confirms, made a figure of a later period milder. */
   readonly outranksOlder?: boolean;

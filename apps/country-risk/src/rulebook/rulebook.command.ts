@@ -25,7 +25,7 @@ const out = (text: string): void => {
   process.stdout.write(`${text}\n`);
 };
 
-/** Domain reference 5.2. */
+/** See docs/concepts/decisions.md#waivers. */
 const LIFTED_BY: Readonly<Record<SafeguardRule['lift'], string>> = {
   none: 'nobody',
   L1: 'two different senior officers, at the written request of a person whose own wish is shown (L1)',

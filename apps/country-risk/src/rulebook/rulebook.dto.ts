@@ -24,7 +24,7 @@ class SafeguardView {
   @ApiProperty() remedy!: string;
   @ApiProperty({ enum: SAFEGUARD_EFFECTS }) effect!: string;
   @ApiProperty({ enum: ['none', 'L1', 'senior-note'] }) lift!: string;
-  /** CEL with the helpers of domain reference 4.0. */
+  /** CEL with the helpers of docs/concepts/risk-review.md. */
   @ApiProperty() applies!: string;
   @ApiProperty() met!: string;
   @ApiProperty({ type: [SourceView] }) sources!: SourceView[];

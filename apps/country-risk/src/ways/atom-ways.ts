@@ -37,7 +37,7 @@ export function atomWays(atom: Atom, wanted: boolean, asking: Asking): readonly 
   }
 }
 
-/** Nothing is confirmed for, and no travel plan made for, a day that nobody knows (domain reference F-DT-04). */
+/** Nothing is confirmed for, and no travel plan made for, a day that nobody knows (F-DT-04). */
 const withWindow = (steps: readonly Step[], { at }: Asking): Way =>
   wayOf(at.windowKnown ? steps : [...steps, { kind: 'set-travel-window' }]);
 
@@ -47,7 +47,10 @@ function levelWays({ subject }: Atom, reading: Reading): readonly Way[] {
   return isUnknown ? [[{ kind: 'complete-profile', entry: subject.slice(2) }]] : [];
 }
 
-/** A finding against is no missing paper: it is answered only where the fact that it sets waits for an act (domain reference 5.1). */
+/**
+ * A finding against is no missing paper: it is answered only where the fact that it sets waits for an act
+ * (docs/concepts/risk-review.md#safeguards).
+ */
 function evidenceWays(atom: Atom, asking: Asking): readonly Way[] {
   const { safeguard, at } = asking;
   const isFinding = at.reading.evidence.state(atom.subject, safeguard.code) === 'adverse';

@@ -13,7 +13,7 @@ function both(one: Helpful, other: Helpful): Helpful | null {
   return values.length === 0 ? null : { values };
 }
 
-/** Facts that contradict each other are refused at entry (domain reference 4.0): a step towards such a pair would be a lie. */
+/** Facts that contradict each other are refused at entry (docs/concepts/risk-review.md): a step towards such a pair would be a lie. */
 export function areContradictory(facts: Readonly<Record<string, unknown>>): boolean {
   const { isChild, childSituation, ageBand, ageInDoubt, pregnancy } = facts;
   const known = (value: unknown): boolean => value !== undefined && value !== 'unknown';

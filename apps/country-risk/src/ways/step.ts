@@ -20,7 +20,10 @@ export type Step =
       readonly helpful: Helpful;
     }
   | {
-      /** The fact says how far an act has come (domain reference 5.1, pending): it helps when that ends in one of `helpful`. */
+      /**
+       * The fact says how far an act has come (docs/concepts/risk-review.md#safeguards, pending): it helps when that ends in one of
+       * `helpful`.
+       */
       readonly kind: 'await';
       readonly fact: FactName;
       readonly now: string;

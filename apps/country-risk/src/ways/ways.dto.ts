@@ -7,7 +7,7 @@ import type { Helpful, Step, Way } from './step.js';
 
 const KINDS = ['obtain', 'establish', 'await', 'confirm-support', 'complete-profile', 'set-travel-window'] as const;
 
-/** What facts that the system derives are derived from: that is what somebody can establish (domain reference 4.0, derived facts). */
+/** What facts that the system derives are derived from: that is what somebody can establish (docs/concepts/risk-review.md). */
 const DERIVED_FROM: Readonly<Partial<Record<FactName, string>>> = {
   ageBand: 'the birth date or the year of birth',
   isChild: 'the age and whether it is in doubt (ageInDoubt)',

@@ -8,7 +8,7 @@ import { WaysView } from '../ways/ways.dto.js';
 
 /** Facts that are only supposed. What is left out is unknown, as in a case on record. */
 export class WhatIfDto {
-  /** Coded facts by name (domain reference 4.1); no identity. */
+  /** Coded facts by name (docs/reference/generated/codes.md#facts); no identity. */
   @ApiProperty({ type: Object, additionalProperties: true, example: { returnBasis: 'voluntary', travelFitness: 'fit' } })
   @IsObject()
   @AreCodedFacts()

@@ -44,7 +44,7 @@ const anything = fc.record(Object.fromEntries(READ.map((name) => [name, valueOf(
 const strange = fc.oneof({ weight: 3, arbitrary: fc.subarray(READ, { maxLength: 8 }) }, { weight: 1, arbitrary: fc.subarray(READ) });
 const complete = fc.tuple(anything, strange).map(([values, names]): Facts => {
   const facts = { ...values, ...Object.fromEntries(Object.entries(baseline).filter(([name]) => !names.includes(name as FactName))) };
-  // Contradictions are refused at entry (domain reference 4.0).
+  // Contradictions are refused at entry (docs/concepts/risk-review.md).
   const isChild = facts['childSituation'] === 'not-a-child' ? 'no' : 'yes';
   const ageBand = isChild === 'yes' ? '12-15' : facts['ageBand'] === '60-plus' ? '60-plus' : '21-29';
   return { ...facts, isChild, ageBand, ageInDoubt: 'no' };

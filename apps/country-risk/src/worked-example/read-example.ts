@@ -21,7 +21,7 @@ type Refuse = (where: string, why: string) => void;
 const FIELDS = ['state', 'facts', 'evidence', 'destination', 'confirmed', 'declined', 'asOf', 'travelWindow', 'plannedDate', 'persons'];
 /** Said for readers; no part of the case. */
 const REMARKS = ['id', 'title', 'description', 'comment', 'note', 'issuer'];
-/** Fields of a record under the names that domain reference 4.2 uses for them. */
+/** Fields of a record under the names that docs/concepts/evidence.md uses for them. */
 const ALSO_CALLED: Readonly<Record<string, string>> = {
   ...{ code: 'kind', date: 'validFrom', dated: 'validFrom', from: 'validFrom', issuedOn: 'validFrom' },
   ...{ 'valid-from': 'validFrom', 'valid-to': 'validUntil' },

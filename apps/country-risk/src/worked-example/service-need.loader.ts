@@ -8,7 +8,7 @@ import { shippedRulebook } from '../rulebook/load-rulebook.js';
 /** Which services a reading requires: data of reintegration-partner, read here only to work examples to their end. */
 export type ServiceNeed = (reading: Reading) => string[];
 
-/** Reads the catalogue that ships with the project (domain reference 8.1). */
+/** Reads the catalogue that ships with the project (docs/reference/generated/codes.md#services). */
 export function loadServiceNeed(environment: RuleEnvironment): ServiceNeed {
   const file = join(dirname(dirname(shippedRulebook())), 'reintegration-partner/catalogue/services.yaml');
   if (!existsSync(file)) throw new Error(`no service catalogue at ${file}`);

@@ -66,7 +66,7 @@ const coded = (person: NonNullable<ExampleInput['persons']>[number]): CodedPerso
   ...person,
 });
 
-/** As intake would put it on record: with what adverse findings say of the facts (domain reference 4.2). */
+/** As intake would put it on record: with what adverse findings say of the facts (docs/concepts/evidence.md). */
 function reviewCaseOf(input: ExampleInput, rulebook: Rulebook, today: string): ReviewCase {
   const evidence = recordsOf(input, rulebook, today);
   const persons = (input.persons ?? []).map(coded);
@@ -134,7 +134,7 @@ export function examine(input: ExampleInput, whole: Rulebook, needOf: ServiceNee
     required,
     isThere: (group) => {
       if (group === null) return review.travelWindow !== null && areConfirmed(required);
-      // At least one of them is required here, and every one that is required is confirmed (domain reference 8.1).
+      // At least one of them is required here, and every one that is required is confirmed (docs/reference/generated/codes.md#services).
       const needed = group.filter((code) => required.includes(code));
       return needed.length > 0 && areConfirmed(needed);
     },

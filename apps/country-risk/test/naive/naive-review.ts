@@ -48,7 +48,7 @@ const isOpen = (code: string, { bar, applies, met }: NaiveSafeguard, reading: Na
 };
 
 /**
- * A review worked out from the text of the domain reference alone, slowly and by the letter.
+ * A review worked out from the written rules alone, slowly and by the letter.
  * @param ofState what a State adds, or says instead
  */
 export function naiveReview(of: NaiveCase, ofState: Readonly<Record<string, NaiveSafeguard>> = {}): NaiveResult {

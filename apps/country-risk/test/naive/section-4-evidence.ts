@@ -1,7 +1,7 @@
 import type { CodedPerson, EvidenceRecord } from '@safeguard/contracts';
 import type { NaiveCase } from './naive-case.js';
 
-/** Domain reference 4.2, column Valid, in days; every other kind holds until changed or as long as its record says. */
+/** See docs/concepts/evidence.md, in days; every other kind holds until changed or as long as its record says. */
 const DAYS: Readonly<Record<number, string>> = {
   30: 'EV-09 EV-10 EV-17 EV-29 EV-31 EV-34 EV-35',
   60: 'EV-02 EV-06 EV-12 EV-13 EV-20 EV-21 EV-23 EV-25',
@@ -134,7 +134,7 @@ function oncePutInDoubt(kind: string, of: NaiveCase, safeguard: string): string[
 }
 
 /**
- * Domain reference 4.0, Persons: EV-17 and EV-28 for everybody, EV-18 for every child, all others for the principal, and for whom they
+ * See docs/concepts/families.md: EV-17 and EV-28 for everybody, EV-18 for every child, all others for the principal, and for whom they
  * were against.
  */
 function concerned(kind: string, of: NaiveCase, safeguard: string): string[] {

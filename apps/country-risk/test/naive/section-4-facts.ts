@@ -2,7 +2,7 @@ import type { CodedPerson } from '@safeguard/contracts';
 import type { NaiveCase } from './naive-case.js';
 import { matters, stands } from './section-4-evidence.js';
 
-/** Domain reference 4.1, column Ev.: without that evidence a reassuring value reads unknown. Facts not listed need none. */
+/** See docs/reference/generated/codes.md#facts: without that evidence a reassuring value reads unknown. Facts not listed need none. */
 const EVIDENCE_OF = {
   'EV-01':
     'organisedNetwork traffickersAtDestination traffickersCanLocate debtOutstanding threatsReceived gaveInformation retrafficked boundByOath ' +
@@ -34,7 +34,7 @@ const EVIDENCE_OF = {
   'EV-30': 'shareWithPartner shareWithOriginAuthorities monitoringChoice',
 };
 
-/** Domain reference 5.1: values that wait for somebody's act. */
+/** See docs/concepts/risk-review.md#safeguards: values that wait for somebody's act. */
 const PENDING = {
   identificationStatus: 'not-started indicators-noted reasonable-grounds',
   identificationChallenge: 'review-pending court-pending',
@@ -120,7 +120,7 @@ export function asFound(of: NaiveCase): NaiveCase {
 }
 
 const CHILD = ['0-11', '12-15', '16-17', 'under-18'];
-/** Domain reference 4.0, Persons, and what a child has of her own: derived over all, least favourable first. */
+/** See docs/concepts/families.md, and what a child has of her own: derived over all, least favourable first. */
 const LEAST_FIRST = {
   travelFitness: ['unfit', 'not-assessed', 'unknown', 'fit-with-conditions', 'fit'],
   destinationAdmission: ['none', 'unknown', 'temporary-right', 'permanent-right', 'national'],

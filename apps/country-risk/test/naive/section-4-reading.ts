@@ -2,10 +2,13 @@ import type { NaiveCase } from './naive-case.js';
 import { found, isFoundAgainst } from './section-4-evidence.js';
 import { evidenceFor, factSetBy, waits } from './section-4-facts.js';
 
-/** Domain reference 5.1: as on record; unknown reassures and what is missing is there; besides, what waits turned out well. */
+/**
+ * See docs/concepts/risk-review.md#safeguards: as on record; unknown reassures and what is missing is there; besides, what waits turned out
+ * well.
+ */
 export type Mode = 'record' | 'optimistic' | 'pending';
 
-/** The helpers of domain reference 4.0 for one condition of one case. */
+/** The helpers of docs/concepts/risk-review.md for one condition of one case. */
 export interface Helpers {
   maybe(fact: string): boolean;
   notshown(fact: string): boolean;
@@ -30,7 +33,7 @@ const SCALES = [
   ['standard', 'elevated', 'high', 'critical'],
 ];
 
-/** `unknown` ranks with the worst (domain reference 6). */
+/** `unknown` ranks with the worst (docs/concepts/destinations.md). */
 function reaches(level: string | undefined, floor: string): boolean {
   if (level === undefined || level === 'unknown') return true;
   const scale = SCALES.find((candidate) => candidate.includes(level) && candidate.includes(floor)) ?? [];
@@ -69,7 +72,7 @@ export class NaiveReading {
   private read(fact: string): Value {
     const value = this.facts[fact];
     if (value === undefined) return undefined;
-    // Domain reference 12, V-2: that no period was offered is said by the record of it, or by nobody.
+    // See apps/country-risk/rulebook/cases/worked.yaml, V-2: that no period was offered is said by the record of it, or by nobody.
     if (value === 'not-offered' && fact === 'reflectionStatus' && !this.isValid('EV-08')) return undefined;
     if (this.mode !== 'record') return this.mode === 'pending' && waits(fact, value) ? undefined : value;
     const needed = evidenceFor(fact, value);

@@ -1,6 +1,6 @@
 import type { Helpers } from './section-4-reading.js';
 
-/** `svc`, `svcAny` and `r.requiredServicesConfirmed` of domain reference 8.1, answered for one case. */
+/** `svc`, `svcAny` and `r.requiredServicesConfirmed` of docs/reference/generated/codes.md#services, answered for one case. */
 export interface Services {
   has(service: string): boolean;
   any(...services: string[]): boolean;
@@ -16,7 +16,7 @@ const own = (h: Helpers): boolean => h.is('returnBasis', 'voluntary', 'assisted-
 const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary');
 const mayOwn = (h: Helpers): boolean => h.may('returnBasis', 'voluntary', 'assisted-voluntary');
 
-/** Domain reference 5.3, row by row; `against` is what ADR 0011 adds to it. */
+/** See docs/reference/generated/rulebook.md, row by row; `against` is what ADR 0011 adds to it. */
 export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Non-refoulement
   'SG-01': {

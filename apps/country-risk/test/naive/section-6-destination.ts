@@ -1,4 +1,7 @@
-/** Domain reference 6, kept apart from the rulebook's tables: value or class → level, or undefined for no value of that indicator. */
+/**
+ * See docs/concepts/destinations.md, kept apart from the rulebook's tables: value or class → level, or undefined for no value of that
+ * indicator.
+ */
 type Level = 'low' | 'moderate' | 'high' | 'extreme';
 export type Value = number | string;
 

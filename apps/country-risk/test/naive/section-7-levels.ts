@@ -1,7 +1,9 @@
 import type { Helpers } from './section-4-reading.js';
 
 type Weight = 'grave' | 'major' | 'minor';
-/** Domain reference 7.1; for `or` and `and` the usual three-valued tables: the higher, the lower of two. */
+/**
+ * See docs/reference/generated/rulebook.md#risk-factors; for `or` and `and` the usual three-valued tables: the higher, the lower of two.
+ */
 export const FACTORS: Readonly<Record<string, readonly [Weight, (h: Helpers) => number]>> = {
   'RF-01': ['grave', (h) => h.counted('traffickersAtDestination', 'yes')],
   'RF-02': ['grave', (h) => h.counted('threatsReceived', 'yes')],

@@ -1,6 +1,6 @@
 import type { Helpers } from './section-4-reading.js';
 
-/** Domain reference 8.1, column Required when. */
+/** See docs/reference/generated/codes.md#services. */
 export const REQUIRED_WHEN: Readonly<Record<string, (h: Helpers) => boolean>> = {
   'SV-01': () => true,
   'SV-02': () => true,

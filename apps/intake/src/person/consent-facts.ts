@@ -1,6 +1,6 @@
 import type { FactName, Facts } from '@safeguard/contracts';
 
-/** Consents of domain reference 10; the newest word per person and code counts. */
+/** Consents: docs/concepts/consent.md; the newest word per person and code counts. */
 export const CONSENT_CODES = ['CN-01', 'CN-02', 'CN-03', 'CN-04', 'CN-05', 'CN-06', 'CN-07'] as const;
 export type ConsentCode = (typeof CONSENT_CODES)[number];
 

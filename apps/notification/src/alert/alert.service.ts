@@ -204,7 +204,10 @@ function severitiesFrom(least: Severity | undefined): readonly Severity[] {
   return least === undefined ? SEVERITIES : SEVERITIES.slice(SEVERITIES.indexOf(least));
 }
 
-/** A partner is in the country of origin: why an approval fell, and which safeguard or factor stands, is about the person (domain reference 8.5). */
+/**
+ * A partner is in the country of origin: why an approval fell, and which safeguard or factor stands, is about the person
+ * (docs/concepts/support.md).
+ */
 function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow): AlertRow['reasons'] {
   // AL-28 goes up to the senior officers of all authorities: who has nobody on duty is for operators, and for that organisation.
   if (code === 'AL-28' && !roles.includes('operator') && reasons.slice(1).join('') !== organisation) return reasons.slice(0, 1);

@@ -7,7 +7,10 @@ import { acknowledgeBy, escalationOf } from './escalation.js';
 const MONDAY = new Date('2027-03-01T09:00:00Z');
 const HOUR = 3_600_000;
 
-/** Domain reference 9, row by row: severity, audience, time to acknowledge in hours or working days (w), whom it goes up to. */
+/**
+ * See docs/reference/generated/alerts.md, row by row: severity, audience, time to acknowledge in hours or working days (w), whom it goes up
+ * to.
+ */
 const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: string, within: string, to: string | null])[] = [
   ['AL-01', 'info', 'monitor', '–', null],
   ['AL-02', 'high', 'officer monitor', '1w', 'senior-officer'],

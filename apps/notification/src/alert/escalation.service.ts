@@ -22,7 +22,7 @@ import { stillHereOn } from '../presence/presence.service.js';
 const DUE_BATCH = 100;
 const CLEARING_DAYS = 30;
 
-/** Acknowledge or escalate (domain reference 9): what nobody takes on goes up the chain. */
+/** Acknowledge or escalate (docs/reference/generated/alerts.md): what nobody takes on goes up the chain. */
 @Injectable()
 export class EscalationService {
   constructor(

@@ -15,7 +15,8 @@ function within(from: Date, time: AcknowledgeWithin, calendars: readonly Organis
 }
 
 /**
- * Until when somebody must have acknowledged (domain reference 9); null = nobody need. Critical ones have a time of their own.
+ * Until when somebody must have acknowledged (docs/reference/generated/alerts.md); null = nobody need. Critical ones have a time of their
+ * own.
  * Working days are those of whichever organisation it is addressed to works first.
  */
 export function acknowledgeBy(
@@ -33,7 +34,7 @@ export function acknowledgeBy(
 export const turnOnDuty = (severity: Severity, escalations: number): number =>
   escalations + (severity === 'high' || severity === 'critical' ? 1 : 0);
 
-/** Contacts that are no roles (domain reference 9): somebody with an account sees it too, whether or not they are named. */
+/** Contacts that are no roles (docs/reference/generated/alerts.md): somebody with an account sees it too, whether or not they are named. */
 const STANDS_IN: Readonly<Record<string, string>> = {
   'authority-head': 'senior-officer',
   'monitor-lead': 'monitor',
@@ -67,7 +68,7 @@ export interface Unacknowledged {
   readonly authority: string | null;
 }
 
-/** Up the chain of domain reference 9, after `before` escalations; null where nobody need acknowledge. */
+/** Up the chain of docs/reference/generated/alerts.md, after `before` escalations; null where nobody need acknowledge. */
 export function escalationOf({ code, audience, authority }: Unacknowledged, before = 0): Escalation | null {
   const first = declarationOf(code).escalatesTo;
   if (first === null) return null;

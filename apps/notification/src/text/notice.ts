@@ -1,6 +1,9 @@
 import type { ReturnState, Severity } from '@safeguard/contracts';
 
-/** What any channel may say (domain reference 9): code, case reference, country, due time and link. Nothing about the person. */
+/**
+ * What any channel may say (docs/reference/generated/alerts.md): code, case reference, country, due time and link. Nothing about the
+ * person.
+ */
 export interface Notice {
   readonly kind: 'raised' | 'escalated' | 'event' | 'test' | 'away-soon' | 'away' | 'removed';
   /** AL-xx, or the type of an event. */

@@ -27,7 +27,7 @@ interface Vector {
 const SHARED = join(process.cwd(), '../shared/vectors/worked-examples.json');
 const VECTORS = existsSync(SHARED) ? (JSON.parse(readFileSync(SHARED, 'utf8')) as Vector[]) : [];
 
-/** Worked by hand from domain reference 12, for clones that lie beside no shared folder. */
+/** Worked by hand from apps/country-risk/rulebook/cases/worked.yaml, for clones that lie beside no shared folder. */
 const WORKED: readonly (readonly [string, Facts, readonly string[]])[] = [
   ['V-0', {}, []],
   [

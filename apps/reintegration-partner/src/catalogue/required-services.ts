@@ -10,7 +10,7 @@ import type { ServiceCatalogue } from './service-catalogue.js';
 const MAX_REASONS = 19;
 /** Reason of a service that is required whatever the facts. */
 const ALWAYS = 'always';
-/** Reason of a service that the officer added to those of the rules (domain reference 8: may add, never remove). */
+/** Reason of a service that the officer added to those of the rules (docs/concepts/support.md: may add, never remove). */
 export const ADDED = 'added';
 
 /**
@@ -19,7 +19,7 @@ export const ADDED = 'added';
  */
 const maySpare = ({ kind, basis }: EvidenceRecord): boolean => basis !== 'stated' && kind !== 'EV-06';
 
-/** The file as it stands on the day it was recorded (domain reference 4.2: valid through the later of that day and the window). */
+/** The file as it stands on the day it was recorded (docs/concepts/evidence.md: valid through the later of that day and the window). */
 export function evidenceOf(
   record: Pick<FactsOnRecord, 'evidence' | 'persons' | 'travelWindow'>,
   today: string,
@@ -46,7 +46,8 @@ export const lastingEvidenceOf: typeof evidenceOf = ({ evidence, persons, travel
   });
 
 /**
- * The services a revision requires (domain reference 8.1), each with the facts that required it, and those the officer added.
+ * The services a revision requires (docs/reference/generated/codes.md#services), each with the facts that required it, and those the
+ * officer added.
  * An unknown fact requires; a reassuring one counts only while its evidence is valid.
  */
 export function requiredServices(

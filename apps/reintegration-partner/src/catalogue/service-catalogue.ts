@@ -5,7 +5,7 @@ import type { Condition, EvidenceRules, RuleEnvironment } from '@safeguard/rules
 import { isMap, LineCounter, parseDocument } from 'yaml';
 import type { Heads } from './need/support-need.js';
 
-/** The five of domain reference 8.1. */
+/** The five of docs/reference/generated/codes.md#services. */
 const GROUPS = ['shelter', 'medical', 'psycho-social', 'legal', 'economic'] as const;
 export const COUNTS = ['persons', 'children', 'adults', 'party'] as const;
 
@@ -18,7 +18,7 @@ export interface CatalogueService {
   readonly treatment: boolean;
 }
 
-/** Services of which an adult always needs one (domain reference 8.1). */
+/** Services of which an adult always needs one (docs/reference/generated/codes.md#services). */
 export interface ServiceGroup {
   readonly name: string;
   readonly services: readonly ServiceCode[];
@@ -68,7 +68,7 @@ const ENVIRONMENT: RuleEnvironment = {
   definitions: {},
 };
 
-/** How long evidence is good (domain reference 4.2). */
+/** How long evidence is good (docs/concepts/evidence.md). */
 export const EVIDENCE_RULES: EvidenceRules = {
   validDays: Object.fromEntries(Object.entries(EVIDENCE_KINDS).map(([kind, { validDays }]) => [kind, validDays])),
   boundToWindow: new Set<EvidenceKind>(['EV-22']),
@@ -77,7 +77,7 @@ export const EVIDENCE_RULES: EvidenceRules = {
   answeredByPaperOnly: true,
 };
 
-/** Evidence that must exist for each person of the return (domain reference 4.0, Persons). */
+/** Evidence that must exist for each person of the return (docs/concepts/families.md). */
 export const EVIDENCE_PER_PERSON: readonly string[] = ['EV-17', 'EV-18', 'EV-28'] satisfies EvidenceKind[];
 
 /** The catalogue does not check: the service does not start. */
@@ -156,7 +156,7 @@ function confirmationOf(rules: Section): ConfirmationRules {
   };
 }
 
-/** Units one reservation takes (domain reference 8.2): per head, or once for the party; never less than one. */
+/** Units one reservation takes (docs/concepts/support.md): per head, or once for the party; never less than one. */
 export function unitsOf(service: Pick<CatalogueService, 'counts'>, heads: Heads): number {
   return service.counts === 'party' ? 1 : Math.max(1, heads[service.counts]);
 }

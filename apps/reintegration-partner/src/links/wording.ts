@@ -43,7 +43,7 @@ function fundingText(funding: Funding | null, said: Texts, language: Language): 
   });
 }
 
-/** A request as lines of label and value: exactly what `partnerView` tells at this moment (domain reference 8.5). */
+/** A request as lines of label and value: exactly what `partnerView` tells at this moment (docs/concepts/support.md). */
 export function requestLines(view: PartnerView, language: Language, journey?: Journey): [label: string, value: string][] {
   const said = TEXTS[language];
   const { plannedWeeks, gender, dependants = 0 } = view;

@@ -22,7 +22,7 @@ export interface OfferedService extends Admission {
   readonly free: FreeDays;
 }
 
-/** How a partner stands: what decides whether it may be offered anything at all (domain reference 8.3, 8.4). */
+/** How a partner stands: what decides whether it may be offered anything at all (docs/concepts/support.md#matching). */
 export interface PartnerStanding {
   readonly status: 'invited' | 'vetted' | 'suspended';
   readonly vettingExpiresOn: string | null;

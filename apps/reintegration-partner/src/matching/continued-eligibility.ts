@@ -5,8 +5,9 @@ import { partnerObstacles } from './partner-eligibility.js';
 import { admissionObstacle, isCompetent, isNearExcludedPlace, servesPlace, speaks } from './suitability.js';
 
 /**
- * Why a partner cannot keep what it promised for these people at this place; empty = it can. The hard criteria of domain reference 8.3
- * hold as long as a promise counts, not only when it is asked for. What is kept for them is not asked for again.
+ * Why a partner cannot keep what it promised for these people at this place; empty = it can. The hard criteria of
+ * docs/concepts/support.md#matching hold as long as a promise counts, not only when it is asked for. What is kept for them is not asked for
+ * again.
  */
 export function lastingObstacles(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
   const obstacles = new Set<string>();

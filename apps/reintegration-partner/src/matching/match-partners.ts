@@ -7,7 +7,7 @@ import type { RankReasons } from './ranking.js';
 import { candidateObstacles, serviceObstacle, wantedService } from './suitability.js';
 import type { ServiceTerms } from '../catalogue/service-catalogue.js';
 
-/** The service whose holder leads the case (domain reference 8.2, Split). */
+/** The service whose holder leads the case (docs/concepts/support.md). */
 export const LEAD_SERVICE: ServiceCode = 'SV-23';
 
 export interface MatchSettings {
@@ -60,7 +60,7 @@ export interface Match {
 }
 
 /**
- * Whom to ask for `wanted` (domain reference 8.2, 8.3): hard criteria first, which no rank outweighs; then, if partners could each
+ * Whom to ask for `wanted` (docs/concepts/support.md#matching): hard criteria first, which no rank outweighs; then, if partners could each
  * cover everything, the best ranked of them side by side; else the best set, each service asked of one of its members.
  */
 export function matchPartners(

@@ -1,7 +1,7 @@
 import { daysBetween } from '@safeguard/contracts';
 import type { PartnerStanding } from './candidate.js';
 
-/** Domain reference 8.4 that is known of the partner itself; kinship and the like are declared with each confirmation. */
+/** See docs/concepts/support.md that is known of the partner itself; kinship and the like are declared with each confirmation. */
 export const PARTNER_CONFLICTS = [
   'linked-to-traffickers',
   'police-border-or-removal-service',
@@ -11,7 +11,7 @@ export const PARTNER_CONFLICTS = [
 ] as const;
 export type PartnerConflict = (typeof PARTNER_CONFLICTS)[number];
 
-/** "Declared yearly" (domain reference 8.4). */
+/** "Declared yearly" (docs/concepts/support.md). */
 export const DECLARATION_DAYS = 366;
 
 /**

@@ -17,7 +17,7 @@ export function specialisationsFor(need: SupportNeed): string[] {
   ];
 }
 
-/** What a rank was made of, in the published order of domain reference 8.3. */
+/** What a rank was made of, in the published order of docs/concepts/support.md#matching. */
 export interface RankReasons {
   readonly specialisations: readonly string[];
   readonly outcomeScore: number;

@@ -19,7 +19,7 @@ export function wantedService(code: ServiceCode, { units, keptDays }: ServiceTer
   return { code, units, days: monthsOf(window.earliest, addDays(window.latest, keptDays - 1)) };
 }
 
-/** Hard criteria of domain reference 8.3 on the partner as a whole; empty = it may be offered what it can give. */
+/** Hard criteria of docs/concepts/support.md#matching on the partner as a whole; empty = it may be offered what it can give. */
 export function candidateObstacles(candidate: Candidate, need: SupportNeed, window: Window, today: string): string[] {
   // Who works elsewhere is no candidate: nothing else about it matters.
   if (!servesPlace(candidate, need)) return ['place'];

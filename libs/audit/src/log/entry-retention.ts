@@ -1,4 +1,4 @@
-/** Reviews, traces, decisions and the audit log are kept that long (domain reference 10). */
+/** Reviews, traces, decisions and the audit log are kept that long (docs/operations/retention.md). */
 const YEARS_KEPT = 10;
 
 /** What was recorded before this moment may end. */

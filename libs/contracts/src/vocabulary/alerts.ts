@@ -8,7 +8,7 @@ export interface AlertDeclaration {
   readonly trigger: string;
   /** Usual severity; `critical` says how the alert behaves when its cause makes it critical. */
   readonly severity: Severity;
-  /** Roles (domain reference 2), and escalation contacts that are no roles (authority-head, leg-contact). */
+  /** Roles (docs/concepts/data-protection.md), and escalation contacts that are no roles (authority-head, leg-contact). */
   readonly audience: readonly string[];
   readonly acknowledgeWithin: AcknowledgeWithin | null;
   readonly escalatesTo: string | null;
@@ -21,7 +21,7 @@ export interface AlertDeclaration {
  */
 export const TOLD_BY_INVITATION: readonly string[] = ['representative', 'guardian', 'counsellor'];
 
-/** As what somebody is let into one case (domain reference 2). An identifier has the cases of her own authority besides. */
+/** As what somebody is let into one case (docs/concepts/data-protection.md). An identifier has the cases of her own authority besides. */
 export const INVITED_AS: readonly string[] = [...TOLD_BY_INVITATION, 'identifier'];
 
 /** Told of AL-16 besides its audience where it is a removal: they can go to court. Its other causes may be slips of the record. */
@@ -30,7 +30,10 @@ export const REMOVAL_ALERT = { code: 'AL-16', reason: 'departed-outside', invite
 /** Roles that belong to the authority of the case; all others are told wherever they are. */
 export const OF_THE_AUTHORITY: readonly string[] = ['officer', 'senior-officer', 'authority-head', 'dpo'];
 
-/** Alert catalogue (domain reference 9). Texts carry code, case reference, country, due time and link, never anything about the person. */
+/**
+ * Alert catalogue (docs/reference/generated/alerts.md). Texts carry code, case reference, country, due time and link, never anything about
+ * the person.
+ */
 export const ALERTS = {
   'AL-01': { trigger: 'return registered', severity: 'info', audience: ['monitor'], acknowledgeWithin: null, escalatesTo: null },
   'AL-02': {

@@ -9,7 +9,7 @@ export interface EvidenceDeclaration {
   readonly validity: string;
 }
 
-/** Evidence kinds (domain reference 4.2). */
+/** Evidence kinds (docs/reference/generated/codes.md#evidence). */
 export const EVIDENCE_KINDS = {
   'EV-01': {
     title: 'individual risk assessment: person, region, traffickers, family, debts, prosecution, State protection, views of the person',
@@ -220,7 +220,10 @@ export const ISSUER_ROLES = [
 ] as const;
 export type IssuerRole = (typeof ISSUER_ROLES)[number];
 
-/** What leaves intake about one piece of evidence (domain reference 4.2: kind, issuer role, validity; never the document). */
+/**
+ * What leaves intake about one piece of evidence (docs/reference/generated/codes.md#evidence: kind, issuer role, validity; never the
+ * document).
+ */
 export interface EvidenceRecord {
   readonly kind: EvidenceKind;
   readonly outcome: EvidenceOutcome;
@@ -239,7 +242,7 @@ export interface EvidenceRecord {
 }
 
 /**
- * Who may issue each kind (domain reference 4.2, column Issuer). An officer records what others issued; the paper of a physician
+ * Who may issue each kind (docs/reference/generated/codes.md#evidence). An officer records what others issued; the paper of a physician
  * is not made by writing "officer" on it.
  */
 export const EVIDENCE_ISSUERS: Readonly<Record<EvidenceKind, readonly IssuerRole[]>> = {
@@ -296,8 +299,8 @@ export const OWN_ACCOUNT: Readonly<Partial<Record<Role, readonly IssuerRole[]>>>
 export const SAYS_UNTIL_WHEN: readonly EvidenceKind[] = ['EV-22', 'EV-28'];
 
 /**
- * Kinds by which a reassuring fact spares a service (domain reference 8.1). reintegration-partner knows no State and reads them by the days
- * of the core, so no overlay may shorten them.
+ * Kinds by which a reassuring fact spares a service (docs/reference/generated/codes.md#services). reintegration-partner knows no State and
+ * reads them by the days of the core, so no overlay may shorten them.
  */
 export const SPARES_SERVICES: readonly EvidenceKind[] = ['EV-01', 'EV-04', 'EV-16', 'EV-28', 'EV-30'];
 

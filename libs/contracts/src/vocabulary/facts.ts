@@ -2,7 +2,7 @@ import type { EvidenceKind } from './evidence.js';
 import type { Role } from './process.js';
 import { CONTROL_METHODS, EDUCATION_LEVELS, EXPLOITATION_TYPES } from './trafficking.js';
 
-/** Who may establish a fact (domain reference 4.0, column By). `system` = derived by intake and refused in requests. */
+/** Who may establish a fact (docs/concepts/risk-review.md). `system` = derived by intake and refused in requests. */
 export type FactAuthor =
   | 'officer'
   | 'competent-authority'
@@ -15,10 +15,10 @@ export type FactAuthor =
   | 'system';
 
 interface Declared {
-  /** Stable code of the domain reference, never reused. */
+  /** Stable code, never reused. */
   readonly code: `F-${string}`;
   readonly by: readonly FactAuthor[];
-  /** A reassuring value counts only while this evidence is valid (domain reference 4.0). */
+  /** A reassuring value counts only while this evidence is valid (docs/concepts/risk-review.md). */
   readonly evidence?: `EV-${string}`;
   /** B special or security-sensitive, C other case fact, D low. Class A is never a fact that travels. */
   readonly dataClass: 'B' | 'C' | 'D';
@@ -41,7 +41,7 @@ export type FactDeclaration = Declared &
   );
 
 /**
- * Every coded case fact (domain reference 4.1). A fact left out is unknown; disclosure-only facts start as
+ * Every coded case fact (docs/reference/generated/codes.md#facts). A fact left out is unknown; disclosure-only facts start as
  * `not-disclosed`. Identity (F-ID-12) is no coded fact and the travel window (F-DT-04) is a field of its own.
  */
 export const FACTS = {
@@ -414,8 +414,8 @@ export const FACTS = {
 } as const satisfies Record<string, FactDeclaration>;
 
 /**
- * Whose findings an account may enter (domain reference 2 and 4.1, column By). An officer enters what others established, with their
- * evidence.
+ * Whose findings an account may enter (docs/concepts/data-protection.md, docs/reference/generated/codes.md#facts, column By). An officer
+ * enters what others established, with their evidence.
  */
 export const ENTERS_FINDINGS_OF: Readonly<Partial<Record<Role, readonly FactAuthor[] | 'all'>>> = {
   officer: 'all',
@@ -426,7 +426,7 @@ export const ENTERS_FINDINGS_OF: Readonly<Partial<Record<Role, readonly FactAuth
   counsellor: ['counsellor', 'person'],
 };
 
-/** Domain reference T-13: days between full information (advice and counselling) and consent. */
+/** T-13: days between full information (advice and counselling) and consent. */
 export const T_13_DAYS = 7;
 
 export type FactName = keyof typeof FACTS;
@@ -443,22 +443,22 @@ export type FactValue = string | number | readonly string[] | readonly Trafficki
 /** Coded facts under a case reference; a name that is absent is unknown. */
 export type Facts = Readonly<Partial<Record<FactName, FactValue>>>;
 
-/** Facts that stay in intake: other services learn only `exposedGroup` (domain reference 4.1, F-PR-07). */
+/** Facts that stay in intake: other services learn only `exposedGroup` (docs/reference/generated/codes.md#facts, F-PR-07). */
 export const FACTS_KEPT_IN_INTAKE = ['lgbti', 'minorityAtRisk'] as const satisfies readonly FactName[];
 
 /** Facts that others see of a person, or know from outside: with them a trafficker who looks for somebody begins. */
 const OUTWARD_FACTS: readonly FactName[] = ['ageBand', 'stateless', 'dependentChildren', 'loneParent', 'childSituation'];
 
 /**
- * What may stay of a case whose person was erased and whom few others are like (domain reference 10): how the procedure stood. Nothing
- * special or security-sensitive, nothing to be recognised by, no list and no place.
+ * What may stay of a case whose person was erased and whom few others are like (docs/concepts/data-protection.md): how the procedure stood.
+ * Nothing special or security-sensitive, nothing to be recognised by, no list and no place.
  */
 export const FACTS_LEFT_UNLINKED: readonly FactName[] = FACT_NAMES.filter((name) => {
   const { dataClass, kind } = FACTS[name];
   return dataClass !== 'B' && (kind === 'tri' || kind === 'enum') && !OUTWARD_FACTS.includes(name);
 });
 
-/** Values that wait for somebody's act (domain reference 5.1, standing `pending`). */
+/** Values that wait for somebody's act (docs/concepts/risk-review.md#safeguards, standing `pending`). */
 export const PENDING_VALUES: Readonly<Partial<Record<FactName, readonly string[]>>> = {
   identificationStatus: ['not-started', 'indicators-noted', 'reasonable-grounds'],
   identificationChallenge: ['review-pending', 'court-pending'],
@@ -492,7 +492,9 @@ export const PENDING_VALUES: Readonly<Partial<Record<FactName, readonly string[]
   arrivalMet: ['no'],
 };
 
-/** Domain reference 4.2: an adverse finding sets the matching fact. Only where one value follows, and always to the worrying side. */
+/**
+ * See docs/concepts/evidence.md: an adverse finding sets the matching fact. Only where one value follows, and always to the worrying side.
+ */
 export const ADVERSE_SETS: Readonly<Partial<Record<EvidenceKind, readonly [FactName, string]>>> = {
   'EV-01': ['realRiskOfHarm', 'yes'],
   'EV-03': ['stateProtection', 'no'],

@@ -1,4 +1,4 @@
-/** What personal data is read for; any other use is refused (domain reference 10). Figures need none of it. */
+/** What personal data is read for; any other use is refused (docs/concepts/data-protection.md). Figures need none of it. */
 export const PURPOSES = ['safeguard-review', 'support', 'arrival-and-follow-up', 'oversight', 'legal-claim'] as const;
 export type Purpose = (typeof PURPOSES)[number];
 

@@ -14,7 +14,7 @@ export const RETURN_STATES = [
   'awaiting-support',
   'ready-for-decision',
 ] as const;
-/** States of a planned return (domain reference 3.1), derived by one pure function in intake. */
+/** States of a planned return (docs/concepts/lifecycle.md#states), derived by one pure function in intake. */
 export type ReturnState = (typeof RETURN_STATES)[number];
 /** Submitted, not ended, and nobody is on the way: what is decided, checked, chosen or lifted is so now or never. */
 export const BEFORE_DEPARTURE = [
@@ -42,7 +42,7 @@ export const ROLES = [
   'auditor',
   'dpo',
 ] as const;
-/** Roles of domain reference 2. */
+/** Roles: docs/concepts/data-protection.md. */
 export type Role = (typeof ROLES)[number];
 
 /** Who works on support at the destination: a partner's own people, and liaisons, who speak for partners without an account. */
@@ -73,5 +73,5 @@ export const LATEST_ARRIVAL_HOURS = 2 * LONGEST_JOURNEY_HOURS;
 export const SOUGHT_DAYS = 90;
 
 export const DECLINE_REASONS = ['capacity', 'competence', 'conflict-of-interest', 'safety', 'funding', 'other'] as const;
-/** Domain reference 8.2: a list, no free text on the person. */
+/** See docs/concepts/support.md: a list, no free text on the person. */
 export type DeclineReason = (typeof DECLINE_REASONS)[number];

@@ -1,5 +1,5 @@
 export const SAFEGUARD_EFFECTS = ['absolute-bar', 'blocks', 'senior-review', 'advisory'] as const;
-/** What an open safeguard does to approval (domain reference 5.1). */
+/** What an open safeguard does to approval (docs/concepts/risk-review.md#safeguards). */
 export type SafeguardEffect = (typeof SAFEGUARD_EFFECTS)[number];
 
 export const SAFEGUARD_STATUSES = ['not-applicable', 'open', 'satisfied', 'residual'] as const;
@@ -7,10 +7,12 @@ export const SAFEGUARD_STATUSES = ['not-applicable', 'open', 'satisfied', 'resid
 export type SafeguardStatus = (typeof SAFEGUARD_STATUSES)[number];
 
 export const STANDINGS = ['unanswered', 'pending', 'adverse'] as const;
-/** Why an open safeguard stands (domain reference 5.1). */
+/** Why an open safeguard stands (docs/concepts/risk-review.md#safeguards). */
 export type Standing = (typeof STANDINGS)[number];
 
-/** The core catalogue (domain reference 5.3): codes, short titles, effects, who may lift. Conditions live in the rulebook. */
+/**
+ * The core catalogue (docs/reference/generated/rulebook.md): codes, short titles, effects, who may lift. Conditions live in the rulebook.
+ */
 export const SAFEGUARDS = {
   'SG-01': { title: 'Non-refoulement', effect: 'absolute-bar', lift: 'none' },
   'SG-02': { title: 'Individual assessment', effect: 'blocks', lift: 'none' },

@@ -1,12 +1,12 @@
 export interface ServiceDeclaration {
   readonly title: string;
-  /** What one reservation takes of the capacity (domain reference 8.1). */
+  /** What one reservation takes of the capacity (docs/reference/generated/codes.md#services). */
   readonly unit: string;
   /** Shortest notice. */
   readonly lead: { readonly days: number; readonly kind: 'working' | 'calendar' };
 }
 
-/** Support services (domain reference 8.1); when each is required is a rule of reintegration-partner. */
+/** Support services (docs/reference/generated/codes.md#services); when each is required is a rule of reintegration-partner. */
 export const SERVICES = {
   'SV-01': { title: 'Reception at arrival point', unit: 'person', lead: { days: 2, kind: 'working' } },
   'SV-02': { title: 'Safe onward transport', unit: 'journey', lead: { days: 2, kind: 'working' } },
@@ -43,8 +43,14 @@ export const SERVICES = {
 export type ServiceCode = keyof typeof SERVICES;
 export const SERVICE_CODES = Object.keys(SERVICES) as ServiceCode[];
 
-/** Whether it is a place to live: with another partner, or at another site of the same, that takes a new decision (domain reference 3.4). */
+/**
+ * Whether it is a place to live: with another partner, or at another site of the same, that takes a new decision
+ * (docs/concepts/lifecycle.md).
+ */
 export const isHousing = (code: ServiceCode): boolean => ['SV-03', 'SV-04', 'SV-12'].includes(code);
 
-/** Her family may be who sold her: beyond what the rules ask for a child, it is sought only at her wish (domain reference 8.1; IC 48). */
+/**
+ * Her family may be who sold her: beyond what the rules ask for a child, it is sought only at her wish
+ * (docs/reference/generated/codes.md#services; IC 48).
+ */
 export const FAMILY_TRACING = 'SV-15';

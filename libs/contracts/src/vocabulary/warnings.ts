@@ -3,7 +3,10 @@ import type { FactName } from './facts.js';
 
 const saying = (value: string, names: readonly FactName[]) => Object.fromEntries(names.map((name) => [name, [value]]));
 
-/** Values that speak against a return, of facts whose reassuring value rests on a paper (domain reference 4.1, column Ev.; the choice is ours). */
+/**
+ * Values that speak against a return, of facts whose reassuring value rests on a paper (docs/reference/generated/codes.md#facts; the choice
+ * is ours).
+ */
 const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   ...saying('yes', [
     ...(['ageInDoubt', 'stateless', 'organisedNetwork', 'traffickersAtDestination', 'traffickersCanLocate', 'debtOutstanding'] as const),

@@ -27,7 +27,7 @@ const TITLED = {
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 
-/** What ends that a partner holds or does something (domain reference 10). */
+/** What ends that a partner holds or does something (docs/concepts/data-protection.md). */
 const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over', 'contact-changed'] as const;
 /** Their `dueAt` is only the time to take them on, which a card says anyway. */
 const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];

@@ -28,7 +28,7 @@ export function WordsLost({ words }: { readonly words: string }) {
   );
 }
 
-/** Whoever stands by the return or keeps support for it halts it at once (domain reference 3.3). */
+/** Whoever stands by the return or keeps support for it halts it at once (docs/concepts/lifecycle.md). */
 export function Hold({ caseRef, isHalted, isOnTheWay = false, id = 'stop', children }: Props) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);

@@ -22,7 +22,7 @@ interface Props {
 }
 
 const NOTHING = { reasons: '', requestDocument: '', representativeHeard: '', counselling: [] as readonly string[] };
-/** The person was counselled twice, by somebody independent, before they asked for it (domain reference 5.2). */
+/** The person was counselled twice, by somebody independent, before they asked for it (docs/concepts/decisions.md#waivers). */
 const COUNSELLED = 2;
 
 function Proposal({ planned, open: { code } }: Props) {

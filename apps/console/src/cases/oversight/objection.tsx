@@ -5,7 +5,7 @@ import { api } from '../../shared/api/client.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { TextForm } from '../../shared/ui/text-form.js';
 
-/** An objection stands from the moment it is lodged (domain reference 3.3). */
+/** An objection stands from the moment it is lodged (docs/concepts/decisions.md). */
 export function Objection({ planned: { caseRef, objections }, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);

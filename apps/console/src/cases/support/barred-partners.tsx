@@ -7,7 +7,9 @@ import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-/** Partners that must not come near this person (domain reference 8.4): any officer keeps one away, a senior officer undoes a mistake. */
+/**
+ * Partners that must not come near this person (docs/concepts/support.md): any officer keeps one away, a senior officer undoes a mistake.
+ */
 export function BarredPartners({ matching }: { readonly matching: components['schemas']['MatchingView'] }) {
   const { t } = useTranslation('support');
   const { roles } = useMe();

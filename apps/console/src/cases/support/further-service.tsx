@@ -8,12 +8,12 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 /**
  * These follow from the answers alone. By a slip, a child's service or a competence would keep an adult waiting for good, and family tracing
- * is never imposed on her (domain reference 8.1; IC 48).
+ * is never imposed on her (docs/reference/generated/codes.md#services; IC 48).
  */
 const BY_RULE_ONLY = ['SV-12', 'SV-13', 'SV-14', 'SV-15', 'SV-25'];
 const OFFERED = Object.keys(SERVICES).filter((code) => !BY_RULE_ONLY.includes(code)) as PlannedReturn['addedServices'];
 
-/** An officer may add to what the rules require, and never takes anything off (domain reference 8). */
+/** An officer may add to what the rules require, and never takes anything off (docs/concepts/support.md). */
 export default function FurtherService({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, revision, support, addedServices } = planned;
   const { t } = useTranslation(['support', 'terms']);

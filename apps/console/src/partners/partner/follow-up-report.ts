@@ -7,7 +7,7 @@ export type Service = components['schemas']['DeliveredDto']['service'];
 const LIFE = ['stable', 'fragile', 'none', 'n/a'] as const;
 const LEGAL = ['done', 'running', 'blocked', 'n/a'] as const;
 
-/** What has to be known, in the words of domain reference 8.6; nothing is chosen beforehand, least of all "safe". */
+/** What has to be known, in the words of docs/concepts/follow-up.md; nothing is chosen beforehand, least of all "safe". */
 export const QUESTIONS = {
   contact: ['in-person', 'call', 'message', 'not-reached', 'declined'],
   safety: ['safe', 'threatened', 'contacted-by-traffickers', 'harmed', 'unknown'],

@@ -33,7 +33,7 @@ function useSpokenFor(partnerId?: string) {
   return api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled }).data;
 }
 
-/** Partners without an account answer through a liaison (domain reference 8.2), who says who of them said it, and how. */
+/** Partners without an account answer through a liaison (docs/concepts/support.md), who says who of them said it, and how. */
 export function OnBehalf({ partnerId, children }: { readonly partnerId?: string; readonly children: ReactNode }) {
   const { t } = useTranslation('partner');
   const isLiaison = useIsLiaison();

@@ -19,7 +19,7 @@ function Line({ name, children }: { readonly name: string; readonly children: Re
   );
 }
 
-/** What a partner may know at this moment, and no more than the API says (domain reference 8.5). */
+/** What a partner may know at this moment, and no more than the API says (docs/concepts/support.md). */
 export function RequestSummary({ request }: { readonly request: SupportRequest }) {
   const { t, i18n } = useTranslation(['partner', 'terms']);
   const format = useFormat();

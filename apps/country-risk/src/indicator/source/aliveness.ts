@@ -11,7 +11,7 @@ function momentOf(text: string, day: string): string {
   return new Date(Number.isNaN(moment) ? day : moment).toISOString();
 }
 
-/** Whether a source that keeps arriving still says something new (domain reference 6, Staleness). */
+/** Whether a source that keeps arriving still says something new (docs/concepts/destinations.md). */
 export class Aliveness {
   private newest = '';
   private rows = 0;

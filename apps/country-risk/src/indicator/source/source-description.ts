@@ -29,7 +29,7 @@ export interface SourceDescription {
     readonly allCountriesIn?: string;
   };
   readonly checks?: readonly CheckRule[];
-  /** A source that keeps arriving but whose newest date or variety of values stands still is stale (domain reference 6). */
+  /** A source that keeps arriving but whose newest date or variety of values stands still is stale (docs/concepts/destinations.md). */
   readonly alive?: AliveRule;
   /** How the service fetches the source on a schedule. */
   readonly fetch?: FetchRule;

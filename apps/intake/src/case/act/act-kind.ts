@@ -8,7 +8,7 @@ export interface ActDeclaration {
 }
 
 /**
- * The human acts of the process (domain reference 3.3), in its words. Kinds are never reused; an act is inserted once
+ * The human acts of the process (docs/concepts/lifecycle.md), in its words. Kinds are never reused; an act is inserted once
  * and a later act retracts it (design 10, ruling 3).
  */
 export const ACT_KINDS = {

@@ -4,7 +4,7 @@ import type { Channel, Role } from '@safeguard/contracts';
 import { IsInstant } from '@safeguard/platform';
 import { IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
 
-/** Whose act it can be: a role of domain reference 2, or the person the case is about. */
+/** Whose act it can be: a role of docs/concepts/data-protection.md, or the person the case is about. */
 export const ACTORS = [...ROLES, 'person'] as const;
 export type Actor = Role | 'person';
 

@@ -24,8 +24,8 @@ const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
   subject === undefined ? `${code}:${caseRef}` : `${code}:${subject}:${caseRef}`;
 
 /**
- * An alert that an act raises (domain reference 9). What follows from the record or the time is raised by the derivation of the
- * state; an act is over when it is recorded, so its alert ends by acknowledgement or by an act of its own.
+ * An alert that an act raises (docs/reference/generated/alerts.md). What follows from the record or the time is raised by the derivation of
+ * the state; an act is over when it is recorded, so its alert ends by acknowledgement or by an act of its own.
  */
 export function raised(code: AlertCode, standing: CaseSnapshot, raise: Raise): AttentionRaised {
   const audience = raise.audience ?? audienceOf(code, standing);

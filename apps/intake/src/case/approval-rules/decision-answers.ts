@@ -16,7 +16,7 @@ export interface AnswerProblem {
 /** `RF-02?` counts as RF-02: the question mark says how it was counted, not what it is. */
 export const bare = (code: string): string => code.replace(/\?$/, '');
 
-/** Advisory safeguards that stand open: the text of an approval answers each (domain reference 5.1). */
+/** Advisory safeguards that stand open: the text of an approval answers each (docs/concepts/risk-review.md#safeguards). */
 export function openAdvisories({ open }: Clearance): string[] {
   return open.filter(({ effect }) => effect === 'advisory').map(({ code }) => code);
 }
@@ -25,8 +25,8 @@ export function openAdvisories({ open }: Clearance): string[] {
 export const QUESTION = 'question';
 
 /**
- * What the text of an approval must answer: every advisory safeguard still open (domain reference 5.1), from level `elevated` on
- * every factor counted (7.4), and the question with which it was sent back.
+ * What the text of an approval must answer: every advisory safeguard still open (docs/concepts/risk-review.md#safeguards), from level
+ * `elevated` on every factor counted (7.4), and the question with which it was sent back.
  */
 export function codesToAnswer(
   openAdvisories: readonly string[],

@@ -1,7 +1,7 @@
 import type { OverallLevel, Role } from '@safeguard/contracts';
 import { matches, PROCESS_RULES } from '../../rules/process-rules.js';
 
-/** What the number and rank of signatures follow from (domain reference 7.4, G-01). */
+/** What the number and rank of signatures follow from (docs/concepts/decisions.md, G-01). */
 export interface DecisionWeight {
   readonly level: OverallLevel;
   /** Age in doubt counts as a child. */
@@ -43,7 +43,7 @@ export interface Signing {
   readonly roles: readonly string[];
 }
 
-/** Who stood on another side of the case: a senior officer does not act twice on one case (domain reference 2). */
+/** Who stood on another side of the case: a senior officer does not act twice on one case (docs/concepts/data-protection.md). */
 export interface OtherSides {
   /** Accounts behind EV-01: who judged the danger does not also decide. */
   readonly assessors: readonly string[];
@@ -54,7 +54,7 @@ export interface OtherSides {
 }
 
 /**
- * Why this person may not give this signature (separation of duties, domain reference 2). `assessors` are the accounts
+ * Why this person may not give this signature (separation of duties, docs/concepts/data-protection.md). `assessors` are the accounts
  * behind EV-01: who judged the danger does not also decide on the return; nor does who put an objection to it aside, ended a halt of
  * it, lifted a safeguard, took a finding back or re-opened it after a refusal.
  */

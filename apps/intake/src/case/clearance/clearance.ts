@@ -23,7 +23,7 @@ export const GUARDS = {
   'G-13': 'approval not older than T-16',
   'G-14': 'a family travels together, or its separation was decided',
 } as const;
-/** Guards of domain reference 3.2. */
+/** Guards: docs/reference/generated/codes.md#guards. */
 export type GuardCode = keyof typeof GUARDS;
 
 /** A guard that fails and what it fails on: SG-xx, SV-xx, EV-xx or a keyword. */
@@ -74,7 +74,10 @@ function safeguardObstacles(open: readonly OpenSafeguard[]): Obstacle[] {
   return [of('G-03', 'absolute-bar'), of('G-04', 'blocks'), of('G-05', 'senior-review')].filter(({ about }) => about.length > 0);
 }
 
-/** G-02 to G-09 (domain reference 3.2): everything that must hold at approval, at departure, and while an approval stands. */
+/**
+ * G-02 to G-09 (docs/reference/generated/codes.md#guards): everything that must hold at approval, at departure, and while an approval
+ * stands.
+ */
 export function clearance(standing: CaseSnapshot, at: Date): Clearance {
   const cover = supportCover(standing, at);
   const open = openSafeguards(standing, cover);

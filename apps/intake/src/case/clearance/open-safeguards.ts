@@ -16,8 +16,8 @@ export interface OpenSafeguard {
 }
 
 /**
- * L1 (domain reference 5.2): own wish, SG-23 satisfied, two different senior officers, for this revision and what was known when
- * they signed. Who may be asked: `lift`; twin: `is_validly_waived`.
+ * L1 (docs/concepts/decisions.md#waivers): own wish, SG-23 satisfied, two different senior officers, for this revision and what was known
+ * when they signed. Who may be asked: `lift`; twin: `is_validly_waived`.
  */
 export function isLifted(standing: CaseSnapshot, code: string): boolean {
   const { review, current, revision } = standing;

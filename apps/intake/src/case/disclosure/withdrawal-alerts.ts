@@ -4,7 +4,7 @@ import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { audienceOf } from '../state/state-change.js';
 import type { ConsentCode } from '../../person/consent-facts.js';
 
-/** The partner deletes the history it was told within ten working days (domain reference 10). */
+/** The partner deletes the history it was told within ten working days (docs/concepts/data-protection.md). */
 const HISTORY_DELETED_WITHIN = 10;
 
 /** Consents by which a partner holds something; one that withdrew may still have the name and the history. */

@@ -24,7 +24,9 @@ export async function holdForSilence(tx: Tx, returnIds: readonly string[]): Prom
   await tx.query('SELECT hold_for_whereabouts(id) FROM unnest($1::uuid[]) id', [returnIds]);
 }
 
-/** A draft asks for nothing and sends nothing; idle for long it is erased with everything that came with it (domain reference 4.0). */
+/**
+ * A draft asks for nothing and sends nothing; idle for long it is erased with everything that came with it (docs/concepts/risk-review.md).
+ */
 export async function eraseIdleDrafts(tx: Tx, idleSince: Date, limit: number): Promise<{ returnId: string; keyId: string }[]> {
   const [rows] = await tx.query<[{ returnId: string; keyId: string }[], number]>(
     `DELETE FROM planned_return p USING (SELECT return_id, key_id FROM draft WHERE touched_at < $1 ORDER BY touched_at LIMIT $2) d

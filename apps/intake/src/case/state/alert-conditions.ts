@@ -139,7 +139,10 @@ function ofBooking(standing: CaseSnapshot, at: Date): Attention[] {
   return from !== null && from <= at ? [raise('AL-17', ['departure-unrecorded'], { subject: 'unrecorded' })] : [];
 }
 
-/** Alerts of domain reference 9 that follow from the record and the time, of which intake is the owner (design 10, ruling 10). */
+/**
+ * Alerts of docs/reference/generated/alerts.md that follow from the record and the time, of which intake is the owner (design 10, ruling
+ * 10).
+ */
 export function attentionOf(standing: CaseSnapshot, state: ReturnState, judged: Clearance, at: Date): Attention[] {
   if (!isBeforeDeparture(state)) return [...ofJourney(standing, state, at), ...ofBooking(standing, at)];
   return [

@@ -81,7 +81,7 @@ export function endOf({ closedAt, withdrawnAt, departure }: CaseSnapshot): 'clos
   return withdrawnAt !== null && departure === null ? 'withdrawn' : null;
 }
 
-/** Domain reference 3.1, first match wins. */
+/** See docs/concepts/lifecycle.md#states, first match wins. */
 function match(standing: CaseSnapshot, judged: Clearance, approval: ApprovalStatus, at: Date): Matched {
   if (standing.submittedAt === null) return { state: 'draft', reasons: [] };
   const end = endOf(standing);
@@ -104,8 +104,8 @@ function match(standing: CaseSnapshot, judged: Clearance, approval: ApprovalStat
 }
 
 /**
- * The state of a return: a pure function of what is on record and the time (design 3; domain reference 3.1). It cannot drift from
- * the facts because nothing else decides it; the database refuses a stored state that the rows do not justify.
+ * The state of a return: a pure function of what is on record and the time (design 3; docs/concepts/lifecycle.md#states). It cannot drift
+ * from the facts because nothing else decides it; the database refuses a stored state that the rows do not justify.
  */
 export function deriveState(standing: CaseSnapshot, at: Date): DerivedState {
   const judged = clearance(standing, at);

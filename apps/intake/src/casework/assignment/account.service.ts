@@ -13,7 +13,7 @@ const MOST_LINKS = 500;
 
 const gradeOf = ({ roles }: Caller): string | null => ['senior-officer', 'officer'].find((grade) => roles.includes(grade as never)) ?? null;
 
-/** Who is behind the accounts that act here: two accounts of one person are one pair of eyes (domain reference 2). */
+/** Who is behind the accounts that act here: two accounts of one person are one pair of eyes (docs/concepts/data-protection.md). */
 @Injectable()
 export class AccountService {
   private readonly known = new LRUCache<string, string>(roomFor(KNOWN));

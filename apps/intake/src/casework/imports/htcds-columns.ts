@@ -54,7 +54,7 @@ const setOf =
     if (found.length > 0) row.addTo(fact, found, column);
   };
 
-/** Methods of control that may mean more (domain reference 4.1): somebody has to ask. */
+/** Methods of control that may mean more (docs/reference/generated/codes.md#facts): somebody has to ask. */
 const CONTROL_HINTS: Readonly<Record<string, FactName>> = {
   DebtBondage: 'debtOutstanding',
   PhysicalThreats: 'threatsReceived',
@@ -217,7 +217,7 @@ const column = (name: string, label: string | undefined, read: ReadCell, aliases
   ...(label === undefined ? {} : { label }),
 });
 
-/** Every column of HTCDS 2.0 as its own files spell it, and what it means here (domain reference 4.1). */
+/** Every column of HTCDS 2.0 as its own files spell it, and what it means here (docs/reference/generated/codes.md#facts). */
 export const HTCDS_COLUMNS: readonly Column[] = [
   column('prs_FirstName', 'First Name', name('given')),
   column('prs_MiddleName', 'Middle Name', name('given')),

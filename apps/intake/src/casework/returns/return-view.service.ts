@@ -39,7 +39,7 @@ const bytes = (text: string): Buffer => Buffer.from(text, 'base64');
 /** Whoever may have everything about a person reads what the data protection officer does, who answers the same question. */
 const ALL_THERE_IS: readonly Role[] = ['dpo'];
 
-/** Reads returns: what the caller's organisation and roles may see (domain reference 2), never more. */
+/** Reads returns: what the caller's organisation and roles may see (docs/concepts/data-protection.md), never more. */
 @Injectable()
 export class ReturnViewService {
   constructor(

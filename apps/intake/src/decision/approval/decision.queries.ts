@@ -12,7 +12,7 @@ export async function nextAttempt(tx: Tx, returnId: string, revision: number): P
   return rows[0]?.attempt ?? 1;
 }
 
-/** Accounts that issued evidence of this kind which still stands: separation of duties reads it (domain reference 2). */
+/** Accounts that issued evidence of this kind which still stands: separation of duties reads it (docs/concepts/data-protection.md). */
 export async function issuersOf(tx: Tx, returnId: string, kind: 'EV-01' | 'EV-34'): Promise<string[]> {
   const rows = await tx.query<{ issuer_user: string }[]>(
     `SELECT DISTINCT e.issuer_user FROM evidence e

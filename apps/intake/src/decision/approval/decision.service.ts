@@ -51,7 +51,7 @@ export function approvedAnnouncement(standing: CaseSnapshot, review: Review): An
   return { returnId: standing.returnId, build: (about) => messageOf(ReturnApproved, { ...about, outcomeDigest, level }) };
 }
 
-/** Decisions: human acts with reasons, never the system's (domain reference 7.4). */
+/** Decisions: human acts with reasons, never the system's (docs/concepts/decisions.md). */
 @Injectable()
 export class DecisionService {
   constructor(
@@ -111,7 +111,7 @@ export class DecisionService {
     });
   }
 
-  /** Open at every level, in every state before departure, with or without a review (domain reference 7.4). */
+  /** Open at every level, in every state before departure, with or without a review (docs/concepts/decisions.md). */
   refuse(caller: Caller, caseRef: string, revision: number, dto: DecisionDto): Promise<Decided & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.decide' }, async (tx, standing) => {
       const attempt = await nextAttempt(tx, standing.returnId, revision);

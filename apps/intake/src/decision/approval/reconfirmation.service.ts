@@ -28,7 +28,10 @@ interface Suspended {
   readonly review: Review;
 }
 
-/** A suspension never ends by itself: somebody entitled says, with reasons, that the decision still holds (domain reference 3.1 row 7). */
+/**
+ * A suspension never ends by itself: somebody entitled says, with reasons, that the decision still holds
+ * (docs/concepts/lifecycle.md#states).
+ */
 @Injectable()
 export class ReconfirmationService {
   constructor(

@@ -43,7 +43,7 @@ export function nextLiftSignature(
 }
 
 /**
- * Why this safeguard cannot be lifted now (domain reference 5.2): L1 only, own wish with SG-23 satisfied, open, and a second
+ * Why this safeguard cannot be lifted now (docs/concepts/decisions.md#waivers): L1 only, own wish with SG-23 satisfied, open, and a second
  * independent counselling on another day than the first. An overlay that made a safeguard stronger than `blocks` took its lift away.
  */
 export function liftRefusals(

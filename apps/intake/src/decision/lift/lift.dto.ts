@@ -5,7 +5,7 @@ import type { SafeguardCode } from '@safeguard/contracts';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsString, IsUUID, Length } from 'class-validator';
 import { ReadMarks } from '../../case/act/change-tokens.dto.js';
 
-/** L1 (domain reference 5.2): all other safeguards have no lift. */
+/** L1 (docs/concepts/decisions.md#waivers): all other safeguards have no lift. */
 export const LIFTABLE: readonly SafeguardCode[] = SAFEGUARD_CODES.filter((code) => SAFEGUARDS[code].lift === 'L1');
 
 export class LiftDto {

@@ -30,7 +30,7 @@ interface LiftSignature {
   readonly counselling: readonly string[];
 }
 
-/** L1, exceptional and never routine (domain reference 5.2): two different senior officers, for one revision. */
+/** L1, exceptional and never routine (docs/concepts/decisions.md#waivers): two different senior officers, for one revision. */
 @Injectable()
 export class LiftService {
   constructor(

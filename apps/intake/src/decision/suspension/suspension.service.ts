@@ -126,7 +126,7 @@ function digestsOf({ reasons, document }: SealedOrder): { readonly words: string
 
 const keyOf = (suspensionId: string): string => `AL-08:${suspensionId}`;
 
-/** AL-08: a suspension with open returns; critical where somebody is on the way or about to be (domain reference 9). */
+/** AL-08: a suspension with open returns; critical where somebody is on the way or about to be (docs/reference/generated/alerts.md). */
 function suspensionAttention(
   suspensionId: string,
   { organisation, country }: { readonly organisation: string | null; readonly country: string | null },

@@ -9,7 +9,10 @@ import { notFound } from '../../case/act/roles-on-case.service.js';
 import { handoverOver } from '../../case/disclosure/deletion-notices.service.js';
 import type { WithdrawalDto } from './withdrawal.dto.js';
 
-/** The authority or the person ends the plan before departure. Withdrawn consent alone is a fact, not this (domain reference 3.1 row 2). */
+/**
+ * The authority or the person ends the plan before departure. Withdrawn consent alone is a fact, not this
+ * (docs/concepts/lifecycle.md#states).
+ */
 @Injectable()
 export class WithdrawalService {
   constructor(

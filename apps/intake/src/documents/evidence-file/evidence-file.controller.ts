@@ -19,7 +19,7 @@ export const DOCUMENT_HEADERS = {
   'cache-control': 'no-store',
 };
 
-/** Documents behind the evidence of a case (domain reference 4.2). */
+/** Documents behind the evidence of a case (docs/concepts/evidence.md). */
 @ApiTags('evidence')
 @Controller('api/returns/:caseRef/files')
 export class EvidenceFileController {

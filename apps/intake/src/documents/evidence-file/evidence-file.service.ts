@@ -55,7 +55,7 @@ const fileGone = (): Problem => new Problem('not-found', 404, 'There is no such 
 const notOwn = (): Problem =>
   new Problem('forbidden', 403, 'Somebody else filed this document: upload it with your record, which files a copy of your own.');
 
-/** Documents behind the evidence of a case (domain reference 4.2): put on file, listed, read. */
+/** Documents behind the evidence of a case (docs/concepts/evidence.md): put on file, listed, read. */
 @Injectable()
 export class EvidenceFileService {
   constructor(

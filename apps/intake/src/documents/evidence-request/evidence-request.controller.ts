@@ -8,7 +8,7 @@ import { AskedEvidenceDto, AskEvidenceDto, EvidenceRequestsView } from './eviden
 import { EvidenceRequestList } from './evidence-request-list.service.js';
 import { EvidenceRequestService } from './evidence-request.service.js';
 
-/** Evidence by request: a signed link for a physician, lawyer, counsellor or prosecutor (domain reference 4.2). */
+/** Evidence by request: a signed link for a physician, lawyer, counsellor or prosecutor (docs/concepts/evidence.md). */
 @ApiTags('evidence')
 @Controller('api/returns/:caseRef/evidence-requests')
 export class EvidenceRequestController {

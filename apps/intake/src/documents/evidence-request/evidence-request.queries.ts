@@ -95,7 +95,8 @@ const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND sharing_withdrawn
 
 /**
  * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
- * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
+ * agreed to (docs/concepts/lifecycle.md). Else the consent that the person who returns, or somebody who is named, has not given, or that
+ * the facts deny.
  * A yes to the authorities of one State is none to those of another. `askedAt`: of a request that was made already.
  */
 export const obstacleToAsking = (tx: Tx, asked: Asked, named: Named) => obstacleUnless(STANDS, tx, asked, named);

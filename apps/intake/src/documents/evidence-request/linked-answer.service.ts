@@ -54,7 +54,7 @@ class LinkOver extends Error {
   }
 }
 
-/** The page behind a link: shows what is asked, and records the answer once (domain reference 4.2, basis `issued`). */
+/** The page behind a link: shows what is asked, and records the answer once (docs/concepts/evidence.md, basis `issued`). */
 @Injectable()
 export class LinkedAnswerService {
   private readonly logger = new Logger(LinkedAnswerService.name);

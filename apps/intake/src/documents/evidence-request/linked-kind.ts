@@ -1,7 +1,10 @@
 import { EVIDENCE_ISSUERS } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 
-/** Whose word counts because nobody who enforces returns gives them orders (domain reference 2, 4.2). They declare it when they sign. */
+/**
+ * Whose word counts because nobody who enforces returns gives them orders (docs/concepts/data-protection.md, docs/concepts/evidence.md).
+ * They declare it when they sign.
+ */
 const INDEPENDENT: readonly LinkedRole[] = ['assessor', 'counsellor', 'guardian', 'lawyer', 'physician', 'specialist', 'panel'];
 /** Listed in a register of their profession: the number says who signed. */
 const REGISTERED: readonly LinkedRole[] = ['lawyer', 'physician', 'specialist'];
@@ -10,8 +13,9 @@ export const mustBeIndependent = (role: LinkedRole): boolean => INDEPENDENT.incl
 export const isRegistered = (role: LinkedRole): boolean => REGISTERED.includes(role);
 
 /**
- * The consent without which this is not asked: its link goes to the country of origin, and tells that somebody is to come (domain reference
- * 8.5, 10). What protection there is (EV-03) can be asked about nobody; a guardian is appointed (EV-19) where the child is now.
+ * The consent without which this is not asked: its link goes to the country of origin, and tells that somebody is to come
+ * (docs/concepts/support.md, 10). What protection there is (EV-03) can be asked about nobody; a guardian is appointed (EV-19) where the
+ * child is now.
  */
 export function consentToAsk(role: LinkedRole, kinds: readonly LinkedKind[], namesSomebody: boolean): 'CN-02' | 'CN-03' | null {
   if (role === 'child-protection-authority') return kinds.every((kind) => kind === 'EV-19') ? null : 'CN-03';

@@ -24,7 +24,7 @@ const WITHIN = (from: string, to: string): string =>
 const stands = (row: string): string => `NOT EXISTS (SELECT FROM act a WHERE a.retracts = ${row}.act_id)`;
 const byCode = (rows: string): string => `(SELECT coalesce(json_object_agg(code, count), '{}') FROM (${rows}) c)`;
 
-/** M-01 to M-04 and M-14 (domain reference 11). What was retracted before the quarter is closed does not count. */
+/** M-01 to M-04 and M-14 (docs/concepts/data-protection.md#statistics). What was retracted before the quarter is closed does not count. */
 export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<QuarterCounts> {
   const [counts] = await queryWholeTables<QuarterCounts[]>(
     tx,

@@ -18,7 +18,7 @@ function parts(codes: readonly string[], counted: Readonly<Record<string, number
   return { total, parts: codes.map((code, at) => ({ code, count: counts[at] ?? null })) };
 }
 
-/** What may be published of the counts (domain reference 10, Small cells). */
+/** What may be published of the counts (docs/concepts/data-protection.md). */
 function figuresOf({ registered, outcomes, reviewed, safeguards, decided, answered }: QuarterCounts): Figures {
   // Of a few, that a safeguard is named at all says what was found about them.
   const standing = Object.entries(isSmall(reviewed) ? {} : safeguards).map(([code, count]) => ({ code, ...shareOf(count, reviewed) }));

@@ -28,7 +28,7 @@ function difference(before: readonly EvidenceRecord[], after: readonly EvidenceR
 }
 
 /**
- * Domain reference 3.3: every coded fact unchanged, only further valid and favourable evidence or a renewal, or a correction that
+ * See docs/concepts/lifecycle.md: every coded fact unchanged, only further valid and favourable evidence or a renewal, or a correction that
  * changes nothing coded. Such a revision may carry an approval on; anything else suspends it.
  */
 export function isAdditive(before: RevisionContent, after: RevisionContent, asOf: string): boolean {

@@ -1,4 +1,4 @@
-/** A birth date as far as it is known: `YYYY`, `YYYY-MM` or `YYYY-MM-DD` (domain reference 4.0: identity may be partial). */
+/** A birth date as far as it is known: `YYYY`, `YYYY-MM` or `YYYY-MM-DD` (docs/concepts/risk-review.md: identity may be partial). */
 export type PartialDay = string;
 
 const PARTIAL = /^(19|20|21)\d\d(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/;

@@ -20,7 +20,7 @@ const pair =
 
 const filled = (value: FactValue): boolean => Array.isArray(value) && value.length > 0;
 
-/** Domain reference 4.0: contradictory facts are refused at entry, naming both. Unknown contradicts nothing. */
+/** See docs/concepts/risk-review.md: contradictory facts are refused at entry, naming both. Unknown contradicts nothing. */
 export const CONTRADICTIONS: readonly Contradiction[] = [
   {
     between: ['childSituation', 'isChild'],
@@ -132,7 +132,9 @@ export function transferToOwnCountry(stated: Facts): FieldProblem[] {
   );
 }
 
-/** Whose town a place of risk is (domain reference 8.3): while any of them may be there, a safeguard asks for a safety plan. */
+/**
+ * Whose town a place of risk is (docs/concepts/support.md#matching): while any of them may be there, a safeguard asks for a safety plan.
+ */
 const RISK_PERSONS = [
   'traffickersAtDestination',
   'debtOutstanding',

@@ -5,10 +5,10 @@ import type { Aged } from './age.js';
 import { isInForce } from './evidence-in-force.js';
 import { isRuledOutByAge, TOO_CLOSE_IN_AGE } from './kinship.js';
 
-/** Facts that intake derives and refuses in requests (domain reference 4.0, column By = s). */
+/** Facts that intake derives and refuses in requests (docs/concepts/risk-review.md). */
 export const SYSTEM_FACTS = (Object.keys(FACTS) as FactName[]).filter((name) => (FACTS[name].by as readonly string[]).includes('system'));
 
-/** Values of the whole return, taken over all its persons, the least favourable first (domain reference 4.0 Persons). */
+/** Values of the whole return, taken over all its persons, the least favourable first (docs/concepts/risk-review.md). */
 const WORST_FIRST = {
   destinationAdmission: ['none', 'unknown', 'temporary-right', 'permanent-right', 'national'],
   travelFitness: ['unfit', 'not-assessed', 'unknown', 'fit-with-conditions', 'fit'],
@@ -72,7 +72,7 @@ function inForce(stated: Stated, kind: EvidenceKind, personRef?: string): Eviden
 const ofPrincipal = (stated: Stated, kind: EvidenceKind): EvidenceRecord[] =>
   inForce(stated, kind, stated.persons.find(({ role }) => role === 'principal')?.personRef);
 
-/** Reached 18 during this process, less than 6 months ago (domain reference 3.4, ours). */
+/** Reached 18 during this process, less than 6 months ago (docs/concepts/lifecycle.md, ours). */
 function turnedEighteenHere(person: PersonStated, stated: Stated): boolean {
   if (person.bornOn === undefined) return false;
   const eighteen = later(possibleDays(person.bornOn).latest, 18);
@@ -139,7 +139,8 @@ export function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, pe
 
 /**
  * F-CO-05: some valid consent of the principal is dated at least T-13 after the later of the advice (EV-11) and the counselling (EV-13).
- * For a child the time is the guardian's; who is none any more has not consented by what a guardian signed (domain reference 4.2 EV-12).
+ * For a child the time is the guardian's; who is none any more has not consented by what a guardian signed (docs/concepts/evidence.md
+ * EV-12).
  */
 function timeToDecide(stated: Stated, child: Tri): Tri {
   const [consents, advices, counsellings] = (['EV-12', 'EV-11', 'EV-13'] as const).map((kind) =>
@@ -200,7 +201,10 @@ function withoutUnknownIn(facts: Readonly<Record<string, unknown>>): Facts {
   return Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== 'unknown'));
 }
 
-/** Facts by the system (column By = s) and the values of the whole return, from what people stated (domain reference 4.0, 4.1). */
+/**
+ * Facts by the system (column By = s) and the values of the whole return, from what people stated (docs/concepts/risk-review.md,
+ * docs/reference/generated/codes.md#facts).
+ */
 export function deriveFacts(stated: Stated): Derived {
   const doubt = ageInDoubt(stated);
   const children = withPossibleRelations(stated, doubt).map((one) => ({ person: coded(one, stated), child: one.child }));

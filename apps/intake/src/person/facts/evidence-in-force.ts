@@ -1,13 +1,13 @@
 import { addDays, EVIDENCE_KINDS } from '@safeguard/contracts';
 import type { EvidenceKind, EvidenceRecord, TravelWindow } from '@safeguard/contracts';
 
-/** Last day that a record must reach: the later of today and the last day of the travel window (domain reference 4.2). */
+/** Last day that a record must reach: the later of today and the last day of the travel window (docs/concepts/evidence.md). */
 export function neededUntil(asOf: string, window: TravelWindow | null): string {
   return window !== null && window.latest > asOf ? window.latest : asOf;
 }
 
 /**
- * `ev(x)` of domain reference 4.2 for one record: favourable, dated not later than today, valid through the later of today and the
+ * `ev(x)` of docs/concepts/evidence.md for one record: favourable, dated not later than today, valid through the later of today and the
  * last day of the travel window.
  */
 export function isInForce(record: EvidenceRecord, asOf: string, window: TravelWindow | null): boolean {

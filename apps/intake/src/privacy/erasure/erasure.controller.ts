@@ -7,7 +7,7 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, HoldGroundsView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 
-/** The retention queue of the data protection officer (domain reference 2 and 10). */
+/** The retention queue of the data protection officer (docs/concepts/data-protection.md). */
 @ApiTags('data protection')
 @Controller('api')
 export class ErasureController {

@@ -13,7 +13,7 @@ import { zipArchive } from './zip-archive.js';
 const streamed = (content: AsyncIterable<string | Uint8Array>, type: string, disposition?: string): StreamableFile =>
   new StreamableFile(Readable.from(content, { objectMode: false }), { type, ...(disposition === undefined ? {} : { disposition }) });
 
-/** What the person may ask for (domain reference 10, rights). */
+/** What the person may ask for (docs/concepts/data-protection.md). */
 @ApiTags('data protection')
 @Controller('api/returns/:caseRef/subject-export')
 export class SubjectExportController {

@@ -63,8 +63,8 @@ const isGuardians = ({ roles }: Caller, whose: ConsentDto['whose']): boolean =>
   whose === undefined ? roles.includes('guardian') : whose === 'guardian';
 
 /**
- * For a child the guardian agrees (domain reference 10). Once she has left she may have none within reach: her own yes then opens help,
- * and still nothing to the State.
+ * For a child the guardian agrees (docs/concepts/consent.md). Once she has left she may have none within reach: her own yes then opens
+ * help, and still nothing to the State.
  */
 async function refuseYesOfChild(
   tx: Tx,
@@ -112,7 +112,9 @@ function onErasedFile({ onBehalfOf: _for, language: _in, ...word }: ConsentDto):
   return word.given ? word : bare;
 }
 
-/** Consents CN-01 to CN-07: any time, in any way, separately; a withdrawal is a word of its own, never an edit (domain reference 10). */
+/**
+ * Consents CN-01 to CN-07: any time, in any way, separately; a withdrawal is a word of its own, never an edit (docs/concepts/consent.md).
+ */
 @Injectable()
 export class ConsentService {
   constructor(

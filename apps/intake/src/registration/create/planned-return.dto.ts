@@ -102,7 +102,7 @@ export class ListQuery {
 }
 
 export class IdentityQuery {
-  /** What the identity is needed for (domain reference 10); recorded. */
+  /** What the identity is needed for (docs/concepts/data-protection.md); recorded. */
   @ApiProperty({ enum: PURPOSES })
   @IsIn(PURPOSES)
   purpose!: Purpose;
@@ -135,7 +135,7 @@ export class EvidenceBody {
   @ApiPropertyOptional() issuer?: IssuerBody;
   /** Date on the document. */
   @ApiProperty({ format: 'date' }) validFrom!: string;
-  /** Left out: as long as the kind is valid (domain reference 4.2). */
+  /** Left out: as long as the kind is valid (docs/concepts/evidence.md). */
   @ApiPropertyOptional({ format: 'date', nullable: true, type: String }) validUntil?: string | null;
   /** EV-34 only: the safeguards the note answers. */
   @ApiPropertyOptional({ type: [String] }) safeguards?: string[];
@@ -161,7 +161,7 @@ export class PersonBody {
 }
 
 export class ReturnBody {
-  /** Facts by the names of domain reference 4.1; what is left out is unknown. */
+  /** Facts by the names of docs/reference/generated/codes.md#facts; what is left out is unknown. */
   @ApiPropertyOptional({
     type: 'object',
     additionalProperties: true,

@@ -173,7 +173,7 @@ export function readCompanionsKnown(
   return known && persons !== undefined;
 }
 
-/** Reads a whole return; everything may be left out, nothing may be malformed (domain reference 4.0 Draft and submission). */
+/** Reads a whole return; everything may be left out, nothing may be malformed (docs/concepts/risk-review.md). */
 export function readReturn(reading: FieldReading, body: unknown, context: ReadingContext, at = ''): ReturnInput {
   const fields = reading.object(body, at, RETURN_FIELDS) ?? {};
   const travelWindow = reading.field(fields, 'travelWindow', at, (window, where) => readTravelWindow(reading, window, where)) ?? null;

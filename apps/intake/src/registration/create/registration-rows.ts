@@ -234,7 +234,10 @@ export function mergedRows(all: readonly RegistrationRows[]): RegistrationRows {
   return Object.fromEntries(names.map((name) => [name, all.flatMap((rows) => rows[name])])) as unknown as RegistrationRows;
 }
 
-/** What a cell says that is no finding: somebody has to ask (domain reference 4.1, import rules: yes or "maybe", never a reassuring `no`). */
+/**
+ * What a cell says that is no finding: somebody has to ask (docs/reference/generated/codes.md#facts: yes or "maybe", never a reassuring
+ * `no`).
+ */
 export interface Hint {
   readonly fact: FactName | 'referral' | 'services' | 'notes';
   /** A code or a date of the file, never free text about the person. */

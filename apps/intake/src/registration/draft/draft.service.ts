@@ -26,7 +26,7 @@ export interface DraftAnswer {
   readonly state: 'draft';
 }
 
-/** Drafts: ask for nothing, send nothing, are erased after 30 idle days (domain reference 4.0). Their contents are sealed
+/** Drafts: ask for nothing, send nothing, are erased after 30 idle days (docs/concepts/lifecycle.md). Their contents are sealed
  * with a key of their own, which goes when the draft does: who is erased later is not found in a dump made while it was one. */
 @Injectable()
 export class DraftService {

@@ -49,7 +49,7 @@ function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, iden
   return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
 }
 
-/** A record that names nobody is about everybody who was there: not about who joins them later (domain reference 4.0, Persons). */
+/** A record that names nobody is about everybody who was there: not about who joins them later (docs/concepts/families.md). */
 function ofItsPersons(record: KeptEvidence, plan: Plan): KeptEvidence {
   const { about } = record;
   if (about === null || plan.persons.every(({ personRef }) => about.includes(personRef))) return record;

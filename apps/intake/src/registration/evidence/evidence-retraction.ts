@@ -35,7 +35,7 @@ function linkedRefusal({ outcome }: RecordOrigin, by: TakingBack): EvidenceRetra
 /**
  * Why this record may not be taken back by this caller, or null. What somebody issued in the own account is theirs to take back, and
  * what an outsider filed is the outsider's: an authority does not remove what a lawyer or an assessor said. An adverse finding on the
- * authority's own paper is kept (domain reference 4.2) unless a senior officer answers for it.
+ * authority's own paper is kept (docs/concepts/evidence.md) unless a senior officer answers for it.
  */
 export function evidenceRetractionRefusal(record: RecordOrigin, by: TakingBack): EvidenceRetractionRefusal | null {
   if (record.issuerUser?.startsWith('link|') === true) return linkedRefusal(record, by);

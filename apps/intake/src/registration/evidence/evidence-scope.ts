@@ -10,7 +10,10 @@ export interface MadeForPlan {
 }
 type Made = MadeForPlan & { readonly kind: string; readonly outcome: string };
 
-/** What was assessed, agreed or consented to for one country says nothing about another (domain reference 4.2; SG-02, "for this place"). */
+/**
+ * What was assessed, agreed or consented to for one country says nothing about another (docs/concepts/evidence.md; SG-02, "for this
+ * place").
+ */
 const OF_A_COUNTRY: readonly string[] = [
   ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-13', 'EV-18'],
   ...['EV-20', 'EV-21', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34', 'EV-35'],
@@ -52,8 +55,8 @@ const isAsCaring = (now: string | null | undefined, then: string | null): boolea
   now == null || then === null || CARING_ESCORTS.indexOf(now) >= CARING_ESCORTS.indexOf(then);
 
 /**
- * A paper on the journey is good for its date only (domain reference 4.2): for a window that lies within the one it was made for. One made
- * while nobody knew the day is made anew.
+ * A paper on the journey is good for its date only (docs/concepts/evidence.md): for a window that lies within the one it was made for. One
+ * made while nobody knew the day is made anew.
  */
 const isForWindow = ({ kind, outcome, plannedFor }: Made, window: TravelWindow | null): boolean =>
   !OF_A_JOURNEY.includes(kind) ||

@@ -11,7 +11,7 @@ import type { Revised } from '../revision/revision-record.service.js';
 import { evidenceBody } from './evidence-body.js';
 import { RecordedEvidenceDto, RetractEvidenceDto } from './evidence.dto.js';
 
-/** Evidence of a case: recorded as it comes in, never edited, taken back by an act (domain reference 4.2). */
+/** Evidence of a case: recorded as it comes in, never edited, taken back by an act (docs/concepts/evidence.md). */
 @ApiTags('evidence')
 @Controller('api/returns/:caseRef/evidence')
 export class EvidenceController {

@@ -90,7 +90,7 @@ function readIssuer(reading: FieldReading, value: unknown, at: string, role: Iss
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 
-/** Last day of validity: as given, but never beyond what the kind allows from the date on the document (domain reference 4.2). */
+/** Last day of validity: as given, but never beyond what the kind allows from the date on the document (docs/concepts/evidence.md). */
 function endOf(
   reading: FieldReading,
   kind: EvidenceKind,

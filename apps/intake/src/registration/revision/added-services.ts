@@ -17,7 +17,7 @@ const isForNobody = (service: ServiceCode, { isChild, dependentChildren }: Facts
 
 /**
  * What forbids the authority to change the services that it has added to those of the rules. It takes off only what is for nobody
- * on the return: what the person does not want is recorded as her choice (domain reference 8.2).
+ * on the return: what the person does not want is recorded as her choice (docs/concepts/support.md).
  */
 export function addedServicesProblems(before: readonly ServiceCode[], after: readonly ServiceCode[], facts: Facts): FieldProblem[] {
   const problems = after.flatMap((service, index) => {

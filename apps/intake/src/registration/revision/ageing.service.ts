@@ -34,7 +34,9 @@ export const forOrganisation = (organisation: string, task: 'ageing' | 'visits')
 const holdsFallenYes = async (tx: Tx, returnId: string, file: CaseFile): Promise<boolean> =>
   file.facts.shareWithOriginAuthorities === 'yes' && (await isAgreedByRemovedGuardian(tx, { returnId, file, patch: NO_PATCH }));
 
-/** Derived facts change with time: a birthday, half a year after it. Each change is a revision of its own (domain reference 4.0). */
+/**
+ * Derived facts change with time: a birthday, half a year after it. Each change is a revision of its own (docs/concepts/risk-review.md).
+ */
 @Injectable()
 export class AgeingService implements OnModuleInit {
   private readonly logger = new Logger('Ageing');

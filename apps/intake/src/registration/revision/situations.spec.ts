@@ -25,7 +25,7 @@ import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { whoseTurn } from '../../case/state/whose-turn.js';
 
-/** Domain reference 3.4, as far as intake judges it: which state, and which alerts stand. */
+/** See docs/concepts/lifecycle.md, as far as intake judges it: which state, and which alerts stand. */
 const bar = (code: string): Partial<CaseSnapshot> => ({
   review: reviewed({ safeguards: safeguards({ open: [{ code, effect: 'absolute-bar' }] }) }),
 });

@@ -31,7 +31,7 @@ async function refuseOutdatedDecline(tx: Tx, returnId: string, { choice, happene
 }
 
 /**
- * Which of the services kept open the person takes (domain reference 8.2, Meaning). What is declined after counselling counts as
+ * Which of the services kept open the person takes (docs/concepts/support.md). What is declined after counselling counts as
  * covered where an adult goes of the own wish, informed; never for one that a safeguard names, that is kept open for everybody, or
  * that also serves those who travel with her. Family tracing that no rule requires is asked of partners by her yes, and no more after any other word.
  */

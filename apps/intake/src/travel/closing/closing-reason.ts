@@ -1,7 +1,7 @@
 import { DAY_MS, SOUGHT_DAYS } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 
-/** Why a case is closed, and from which states (domain reference 3.1 row 1). */
+/** Why a case is closed, and from which states (docs/concepts/lifecycle.md#states). */
 export const CLOSING_REASONS = {
   'follow-up-complete': { from: ['in-follow-up'] },
   'monitoring-declined': { from: ['arrived', 'in-follow-up'] },
@@ -74,7 +74,7 @@ function untraceableRefusals(closing: ClosingCase, now: Date): ClosingRefusal[] 
   return refusals;
 }
 
-/** Every reason why the case may not be closed for `reason`. Silence is never recorded as "well" (domain reference 3.4). */
+/** Every reason why the case may not be closed for `reason`. Silence is never recorded as "well" (docs/concepts/follow-up.md). */
 export function closingRefusals(reason: ClosingReason, closing: ClosingCase, now: Date): ClosingRefusal[] {
   if (closing.state === 'closed') return ['already-closed'];
   if (!stateAllows(reason, closing.state)) return ['not-from-this-state'];

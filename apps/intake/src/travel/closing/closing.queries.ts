@@ -7,7 +7,7 @@ export interface HeardOf {
   readonly lastHeardAt: Date | null;
 }
 
-/** Silence is never recorded as "well" (domain reference 3.4). */
+/** Silence is never recorded as "well" (docs/concepts/follow-up.md). */
 const WAS_HEARD = `NOT e.detail @> '{"notReached": true}'`;
 /** T-11. Whoever ends the visits in the first week has had her last one too; that of the twelfth month may be made a month early. */
 const AFTER_A_YEAR = `(e.detail ->> 'month')::int >= 12 AND e.at >= coalesce($2::timestamptz, '-infinity') + interval '330 days'`;

@@ -14,7 +14,7 @@ import type { ClosingDto } from './closing.dto.js';
 import { closingRefusals, SENIOR_REASONS } from './closing-reason.js';
 import { heardOf, travelsAlone } from './closing.queries.js';
 
-/** A case is closed for a reason of the list, never by time and never by silence (domain reference 3.1 row 1, T-14). */
+/** A case is closed for a reason of the list, never by time and never by silence (docs/concepts/lifecycle.md#states, T-14). */
 @Injectable()
 export class ClosingService {
   constructor(
@@ -43,7 +43,7 @@ export class ClosingService {
           409,
           'Others of this return are on the way. Stop it now, which calls the monitors, and record the death once they have arrived or are back.',
         );
-      // Harm asks for a case conference (domain reference 3.4), which nothing here records. A death is told to monitors at once.
+      // Harm asks for a case conference (docs/concepts/follow-up.md), which nothing here records. A death is told to monitors at once.
       if (!isSenior && dto.reason !== 'death' && wasDangerReported(standing)) {
         const about = { reason: dto.reason, dangerReported: true };
         throw new Problem('senior-required', 403, 'A partner has reported danger: a senior officer closes this case.', about);

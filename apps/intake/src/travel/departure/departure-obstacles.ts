@@ -190,8 +190,8 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
 }
 
 /**
- * Somebody waits there by the hours of the journey: after a change whoever leads there says so itself (domain reference 3.3). So it does for
- * the first hour where its yes has conditions: only the partner knows whether they are met.
+ * Somebody waits there by the hours of the journey: after a change whoever leads there says so itself (docs/concepts/departure.md). So it
+ * does for the first hour where its yes has conditions: only the partner knows whether they are met.
  */
 export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledOnConditions }: DepartureRecord): boolean {
   const isOther = (hour: Date): boolean => hour.getTime() !== arrivesAt?.getTime();

@@ -52,7 +52,7 @@ interface Moment {
   readonly stillStands?: StillStands;
 }
 
-/** Starts T-10 and the arrival side, for cleared departures and for others alike (domain reference 3.1 rows 5 and 5a). */
+/** Starts T-10 and the arrival side, for cleared departures and for others alike (docs/concepts/lifecycle.md#states). */
 export function departedAnnouncement(standing: CaseSnapshot, { departedAt, scheduledArrivalAt, outside }: DepartedFields): Announcement {
   const { review } = standing;
   return {

@@ -10,7 +10,7 @@ import { dueAt } from '../../case/time/timers.js';
 
 /** Something that takes its time, and the first day on which it no longer keeps the person here. */
 export interface Hold {
-  /** A timer of domain reference 3.5, a service nobody has promised yet, `travel-window` or `support`. */
+  /** A timer of docs/reference/generated/codes.md#time-limits, a service nobody has promised yet, `travel-window` or `support`. */
   readonly code: string;
   readonly day: string;
 }

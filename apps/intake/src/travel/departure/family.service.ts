@@ -44,7 +44,9 @@ export async function requireGuardianHeard(
   ]);
 }
 
-/** Returns that belong together depart together (G-14), also where that is found out after they were registered (domain reference 4.0). */
+/**
+ * Returns that belong together depart together (G-14), also where that is found out after they were registered (docs/concepts/families.md).
+ */
 @Injectable()
 export class FamilyService {
   constructor(

@@ -28,7 +28,7 @@ export interface HandedPerson {
   readonly contact: Contact | null;
 }
 
-/** Name, contact, arrival and what was confirmed; no papers, no proceedings, no history (domain reference 8.5). */
+/** Name, contact, arrival and what was confirmed; no papers, no proceedings, no history (docs/concepts/support.md). */
 export interface Handover {
   readonly caseRef: string;
   readonly extent: string;
@@ -52,7 +52,10 @@ interface Handed {
   readonly diversion: SealedDiversion | null;
 }
 
-/** That she has spoken against her traffickers is a statement, which no partner is told (domain reference 8.5): it is what they take revenge for. */
+/**
+ * That she has spoken against her traffickers is a statement, which no partner is told (docs/concepts/support.md): it is what they take
+ * revenge for.
+ */
 const isForCare = (name: string): boolean =>
   name in FACTS && FACTS[name as FactName].code.startsWith('F-TX-') && name !== 'gaveInformation';
 

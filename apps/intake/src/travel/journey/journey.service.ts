@@ -41,7 +41,7 @@ export interface TakenJourney extends JourneyHours {
 export const placeOf = ({ journeyId, version }: Pick<JourneyHours, 'journeyId' | 'version'>) =>
   `journey:${journeyId}:${String(version)}` as const;
 
-/** Journeys serve one return or many and belong to no revision (domain reference 3.3). */
+/** Journeys serve one return or many and belong to no revision (docs/concepts/departure.md). */
 @Injectable()
 export class JourneyService {
   constructor(

@@ -51,7 +51,7 @@ function isReviewedWay({ countries, region }: Route, { destinationCountry, desti
 
 /**
  * Does it lie inside the days of travel, by the local days of its first departure and last arrival? Support is confirmed for arrival on
- * every day of the window and for no other, so both ends count (domain reference 3.3).
+ * every day of the window and for no other, so both ends count (docs/concepts/departure.md).
  */
 function isInsideWindow({ firstDay, lastDay }: Route, { window }: ReviewedPlan): boolean {
   return window !== null && firstDay >= window.earliest && lastDay <= window.latest;

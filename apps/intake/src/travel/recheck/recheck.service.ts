@@ -20,7 +20,7 @@ import { awaitsPaper } from './recheck.queries.js';
 
 const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
-/** Anybody's no is heard. A counsellor says yes to the consent only, and sees no more of the file (domain reference 2). */
+/** Anybody's no is heard. A counsellor says yes to the consent only, and sees no more of the file (docs/concepts/data-protection.md). */
 async function refuseUnfoundedYes(tx: Tx, caller: Caller, standing: CaseSnapshot, { kind, personRef }: RecheckDto): Promise<void> {
   const isOfAuthority = standing.organisation === caller.organisation && caller.roles.some((role) => AUTHORITY.includes(role));
   if (kind !== 'consent' && !isOfAuthority)

@@ -4,7 +4,7 @@ const KEY_BYTES = 32;
 
 /**
  * The keys of one case, kept as one. What goes before the rest of the file has a key of its own, to be destroyed by itself: what the
- * person disclosed (F-PR-04, F-PR-05) at closing, health reports half a year after arrival (domain reference 10).
+ * person disclosed (F-PR-04, F-PR-05) at closing, health reports half a year after arrival (docs/concepts/data-protection.md).
  */
 export interface CaseKeys {
   readonly file: Buffer;

@@ -16,7 +16,7 @@ export interface Window {
   readonly latest: string;
 }
 
-/** Heads that units are counted in (domain reference 8.2, Units). */
+/** Heads that units are counted in (docs/concepts/support.md). */
 export interface Heads {
   readonly persons: number;
   /** Persons under 18 or who count as children, or whose age band is not known. */
@@ -40,7 +40,7 @@ export interface SupportNeed {
   readonly companionGenders: readonly string[];
   /** Empty = unknown. */
   readonly languages: readonly string[];
-  /** A child, or somebody who brings children, or not known (domain reference 8.3). */
+  /** A child, or somebody who brings children, or not known (docs/concepts/support.md#matching). */
   readonly childCapable: boolean;
   /** Words a partner needs for its premises; not a diagnosis. */
   readonly accessibility: readonly string[];
@@ -55,7 +55,7 @@ export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftO
 
 const isChildByBand = ({ ageBand }: CodedPerson): boolean => UNDER_18.includes(ageBand) || ageBand === 'unknown';
 
-/** Age in doubt, and an eighteenth birthday in the process, count as a child (domain reference 3.4). */
+/** Age in doubt, and an eighteenth birthday in the process, count as a child (docs/concepts/support.md). */
 function headsOf({ persons, facts }: FactsOnRecord): Heads {
   const isChild = (person: CodedPerson): boolean =>
     isChildByBand(person) || (isAccompanying(person) ? person.countsAsChild : facts.isChild) === 'yes';

@@ -112,7 +112,7 @@ test('every service is counted for the days it is kept and no others: one place,
      FROM capacity_month c JOIN partner_service s USING (partner_service_id), unnest(c.held) WITH ORDINALITY AS d (held, n)
      WHERE d.held = 1 GROUP BY 1 ORDER BY 1`,
   );
-  // Covered until 28 March, and kept from there: a day, 14 days, three months, a year (domain reference 8.1).
+  // Covered until 28 March, and kept from there: a day, 14 days, three months, a year (docs/reference/generated/codes.md#services).
   const until = { 'SV-01': '2027-03-28', 'SV-02': '2027-03-28', 'SV-24': '2027-04-10', 'SV-26': '2028-03-26' };
   expect(kept).toEqual(EIGHT.map((code) => ({ code, from: '2027-03-22', until: { ...until }[code] ?? '2027-06-25' })));
 

@@ -20,8 +20,9 @@ export type Vetted<P> = Omit<P, 'places'> & {
 };
 
 /**
- * A partner as it is shown: how far its vetting is, and towns where it receives people only to those who keep the entry (domain
- * reference 10: where a shelter is concerns nobody else).
+ * A partner as it is shown: how far its vetting is, and towns where it receives people only to those who keep the entry
+ * (docs/concepts/data-protection.md:
+ * where a shelter is concerns nobody else).
  */
 export function partnerView<P extends PartnerStanding & { readonly places: readonly PartnerPlace[] }>(
   partner: P,
@@ -45,7 +46,7 @@ function firstEnd({ vettingExpiresOn, registrationExpiresOn, dataProtectionUntil
 
 export type ServiceShown<S> = S & { readonly title: string; readonly unit: string };
 
-/** A service with what its capacity is counted in (domain reference 8.1). */
+/** A service with what its capacity is counted in (docs/reference/generated/codes.md#services). */
 export const serviceView = <S extends { readonly code: ServiceCode }>(service: S): ServiceShown<S> => ({
   ...service,
   title: SERVICES[service.code].title,

@@ -113,7 +113,7 @@ export class PlaceDto {
 
 export class ServiceDto {
   @ApiProperty({ enum: SERVICE_CODES }) @IsIn(SERVICE_CODES) code!: ServiceCode;
-  /** Units of domain reference 8.1 that may be held on one day, of shelter in one night. */
+  /** Units of docs/reference/generated/codes.md#services that may be held on one day, of shelter in one night. */
   @ApiProperty({ minimum: 0 }) @IsInt() @Min(0) @Max(10_000_000) places!: number;
   /** Absent: the only place of the partner. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() placeId?: string;
@@ -147,7 +147,7 @@ export class PartnerFields {
   @OptionalDay() registrationExpiresOn?: string | null;
   @OptionalDay() codeOfConductOn?: string | null;
   @OptionalDay() dataProtectionUntil?: string | null;
-  /** Domain reference 8.4; any of them excludes the partner. */
+  /** See docs/concepts/support.md; any of them excludes the partner. */
   @Codes(PARTNER_CONFLICTS, 10) conflicts?: PartnerConflict[];
   @OptionalDay() conflictDeclaredOn?: string | null;
   @ApiPropertyOptional({ isArray: true, type: String })
@@ -222,7 +222,7 @@ export class PartnerPageDto extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @Transform(({ value }) => value === 'true' || value === true) @IsBoolean() undeclared?: boolean;
 }
 
-/** Domain reference 8.4, declared yearly by the partner itself. */
+/** See docs/concepts/support.md, declared yearly by the partner itself. */
 export class ConflictDeclarationDto {
   /** Everything that applies; empty = nothing does. */
   @ApiProperty({ enum: PARTNER_CONFLICTS, isArray: true })

@@ -178,7 +178,7 @@ export class PartnerService {
   }
 
   /**
-   * The yearly declaration of domain reference 8.4. A partner may add conflicts to those on record and take none back: an inquiry
+   * The yearly declaration of docs/concepts/support.md. A partner may add conflicts to those on record and take none back: an inquiry
    * is not over because it says so.
    */
   declareConflicts(caller: Caller, partnerId: string, dto: ConflictDeclarationDto): Promise<PartnerShown> {
@@ -268,7 +268,7 @@ function saidAlone(before: PartnerRow, dto: PartnerChange, status: PartnerRow['s
 
 const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted' && Object.keys(given(dto)).length === 1;
 
-/** Nobody is vetted while a point of the vetting is open (domain reference 8.3, Accreditation; 8.4). */
+/** Nobody is vetted while a point of the vetting is open (docs/concepts/support.md#matching). */
 function refuseOpenVetting(partner: PartnerStanding, today: string): void {
   const obstacles = partnerObstacles({ ...partner, status: 'vetted' }, today);
   if (obstacles.length > 0) throw new Problem('vetting-incomplete', 409, 'Points of the vetting are open.', { obstacles });

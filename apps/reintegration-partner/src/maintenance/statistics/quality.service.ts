@@ -8,9 +8,9 @@ const LEAST_PROMISES = 20;
 const DAYS = 730;
 
 /**
- * What became of a partner's promises in two years, for the ranking (domain reference 8.3, "past outcomes", "waiting time"): people
- * met in time, follow-ups reported in time, services delivered as confirmed. Not how people fared: who takes the hard cases must
- * not sink for it.
+ * What became of a partner's promises in two years, for the ranking (docs/concepts/support.md#matching, "past outcomes", "waiting time"):
+ * people met in time, follow-ups reported in time, services delivered as confirmed. Not how people fared: who takes the hard cases must not
+ * sink for it.
  */
 @Injectable()
 export class QualityService {

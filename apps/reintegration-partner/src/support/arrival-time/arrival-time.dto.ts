@@ -7,7 +7,7 @@ import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
 import { HOUR_CONDITIONS, HOUR_STATES } from './arrival-time.js';
 import type { HourState } from './arrival-time.js';
 
-/** The word of the partner that leads on an hour of arrival (domain reference 3.3). */
+/** The word of the partner that leads on an hour of arrival (docs/concepts/follow-up.md). */
 export class HourAnswerDto {
   /** The hour it is about, as the partner read it: another one that was planned meanwhile is another question. */
   @ApiProperty({ format: 'date-time' })

@@ -53,7 +53,8 @@ interface About {
 }
 
 /**
- * A journey may move inside the travel window, and whoever is to wait at the other end says whether somebody will (domain reference 3.3):
+ * A journey may move inside the travel window, and whoever is to wait at the other end says whether somebody will
+ * (docs/concepts/follow-up.md):
  * the partner itself, or two liaisons for one without an account. Without its word nobody leaves for the new hour,
  * nor for the first one where its yes has conditions, or that of another partner has some about the hour.
  */
@@ -152,7 +153,7 @@ export class ArrivalTimeService {
     });
   }
 
-  /** Whoever leads answers for the hour to the others too (domain reference 8.2 Split); what it accepted before a condition came is void. */
+  /** Whoever leads answers for the hour to the others too (docs/concepts/support.md); what it accepted before a condition came is void. */
   private async passOnConditions(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
     const concerned = await withConditionsOfOthers(tx, caseRefs);
     if (concerned.length === 0) return;

@@ -5,7 +5,7 @@ import { IsBoolean, IsIn, IsOptional, IsString, Length, Matches, ValidateNested 
 import { ARRIVAL_CONDITIONS } from './arrival-condition.js';
 import type { ArrivalCondition } from './arrival-condition.js';
 
-/** Who of a partner without an account told it to the liaison, and how (domain reference 8.2, On behalf). */
+/** Who of a partner without an account told it to the liaison, and how (docs/concepts/support.md). */
 export class ToldDto {
   @ApiProperty({ maxLength: 120 }) @IsString() @Length(1, 120) saidBy!: string;
   @ApiProperty({ enum: ['phone', 'paper', 'in-person'] }) @IsIn(['phone', 'paper', 'in-person']) channel!: string;

@@ -52,7 +52,7 @@ export interface AnswerDetails extends Answer {
   } | null;
 }
 
-/** An answer given by phone or on paper counts after the call-back of a second person (domain reference 8.2). */
+/** An answer given by phone or on paper counts after the call-back of a second person (docs/concepts/support.md). */
 export function confirmationOf(
   answer: AnswerDetails,
   offer: OfferRow & Pick<ConfirmationWrite, 'siteId'>,

@@ -35,7 +35,7 @@ interface Reaffirmed {
   readonly validUntil: string;
 }
 
-/** Whoever gives this reason is out of the whole case, with all it has promised and all it is asked (domain reference 8.3, 8.4). */
+/** Whoever gives this reason is out of the whole case, with all it has promised and all it is asked (docs/concepts/support.md#matching). */
 const EXCLUDING = 'conflict-of-interest';
 
 function takenBack(own: readonly ConfirmationRow[], reason: DeclineReason): Ending {
@@ -127,7 +127,7 @@ export class AnswerService {
     });
   }
 
-  /** "Still there" (domain reference 8.2, Validity): a confirmation given far ahead lapses without it. The partner itself says so. */
+  /** "Still there" (docs/concepts/support.md): a confirmation given far ahead lapses without it. The partner itself says so. */
   async reaffirm(caller: Caller, requestId: string, seen?: string, inSameCommit?: (tx: Tx) => Promise<void>): Promise<Reaffirmed> {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {

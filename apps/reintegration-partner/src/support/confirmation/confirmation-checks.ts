@@ -8,7 +8,7 @@ export interface Answer {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
-  /** Anything of domain reference 8.4; confirming without it declares that nothing of it applies. */
+  /** Anything of docs/concepts/support.md; confirming without it declares that nothing of it applies. */
   readonly conflictOfInterest: boolean;
 }
 
@@ -26,7 +26,7 @@ export interface AnswerContext {
   readonly left: readonly Left[] | null;
 }
 
-/** A refusal of the domain: what the caller is told, never more than a partner may know at an offer (domain reference 8.5). */
+/** A refusal of the domain: what the caller is told, never more than a partner may know at an offer (docs/concepts/support.md). */
 export interface Refusal {
   readonly slug: string;
   readonly status: 409;

@@ -20,7 +20,7 @@ import { ToldDto } from '../arrival/arrival.dto.js';
 
 export const ON_BEHALF_CHANNELS = ['phone', 'paper', 'in-person'] as const;
 
-/** A partner without an account answers through a liaison (domain reference 8.2, On behalf). */
+/** A partner without an account answers through a liaison (docs/concepts/support.md). */
 export class OnBehalfDto {
   @ApiProperty({ format: 'uuid' }) @IsUUID() partnerId!: string;
   /** Who of the partner said it. */
@@ -31,7 +31,7 @@ export class OnBehalfDto {
   @ApiPropertyOptional({ maxLength: 120 }) @IsOptional() @IsString() @Length(1, 120) document?: string;
 }
 
-/** Confirming declares that nothing of the conflicts of interest (domain reference 8.4) applies in this case. */
+/** Confirming declares that nothing of the conflicts of interest (docs/concepts/support.md) applies in this case. */
 export class ConfirmationDto {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true })
   @IsArray()

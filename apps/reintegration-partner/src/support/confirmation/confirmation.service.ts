@@ -291,7 +291,7 @@ function viewOf(write: ConfirmationWrite): ConfirmationView {
 
 /**
  * What has changed since it was asked: the partner moved, lost its licence, takes others than these people. It is never told that a place
- * is one of risk to somebody (domain reference 8.5).
+ * is one of risk to somebody (docs/concepts/support.md).
  */
 function outgrown(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
   return [...new Set(lastingObstacles(place, need, services).map((obstacle) => (obstacle === 'place-excluded' ? 'place' : obstacle)))];

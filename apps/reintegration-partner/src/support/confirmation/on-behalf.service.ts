@@ -12,7 +12,7 @@ export function checkDays({ coversFrom, coversTo }: { readonly coversFrom: strin
   throw new FieldProblems([{ pointer: '#/coversTo', rule: 'covers-to', detail }]);
 }
 
-/** Whose answer it is: a liaison says for whom, nobody else may (domain reference 8.2, On behalf). */
+/** Whose answer it is: a liaison says for whom, nobody else may (docs/concepts/support.md). */
 export function answering(caller: Caller, onBehalf: { readonly partnerId: string } | undefined): Answering {
   const isLiaison = caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
   if (isLiaison && onBehalf === undefined) {

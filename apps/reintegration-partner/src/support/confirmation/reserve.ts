@@ -30,7 +30,7 @@ export interface Left {
 
 /**
  * What is left of every wanted service where one of them has too little; null: there is enough. Which one it is, and by how much, would
- * tell how many travel (domain reference 8.5).
+ * tell how many travel (docs/concepts/support.md).
  */
 export function tooLittle(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>, wanted: readonly WantedUnits[]): Left[] | null {
   const counted = wanted.map(({ code, units, from, until }) => {

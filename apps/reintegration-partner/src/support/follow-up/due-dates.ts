@@ -11,7 +11,7 @@ export interface PlannedFollowUp {
 }
 
 /**
- * The follow-up plan of domain reference T-11: 1, 3, 6, 12 months after arrival; 7 days and 2 months besides for `high`,
+ * The follow-up plan of T-11: 1, 3, 6, 12 months after arrival; 7 days and 2 months besides for `high`,
  * `critical` and children (`more`).
  */
 export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers, 'followUps' | 'overdue'>): PlannedFollowUp[] {

@@ -1,6 +1,6 @@
 import type { FOLLOW_UP_ACTIONS, SAFETIES, TRAFFICKING_SIGNS } from '@safeguard/contracts';
 
-/** Values of a follow-up report (domain reference 8.6). Coded throughout: no free text on the person. */
+/** Values of a follow-up report (docs/concepts/follow-up.md). Coded throughout: no free text on the person. */
 export const CONTACTS = ['in-person', 'call', 'message', 'not-reached', 'declined'] as const;
 export const CONDITIONS_OF_LIFE = ['stable', 'fragile', 'none', 'n/a'] as const;
 export const LEGAL_STATES = ['done', 'running', 'blocked', 'n/a'] as const;

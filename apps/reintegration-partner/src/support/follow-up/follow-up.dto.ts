@@ -15,7 +15,7 @@ export class DeliveredDto {
   @ApiProperty({ enum: DELIVERIES }) @IsIn(DELIVERIES) delivered!: (typeof DELIVERIES)[number];
 }
 
-/** What is recorded at each follow-up (domain reference 8.6). Coded throughout. */
+/** What is recorded at each follow-up (docs/concepts/follow-up.md). Coded throughout. */
 export class FollowUpReportDto {
   @ApiProperty({ enum: CONTACTS }) @IsIn(CONTACTS) contact!: (typeof CONTACTS)[number];
   @ApiProperty({ enum: SAFETIES }) @IsIn(SAFETIES) safety!: (typeof SAFETIES)[number];

@@ -23,8 +23,9 @@ import type { NewBar } from './matching.queries.js';
 type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'> & Pick<ReturnRelated, 'partnerId'>;
 
 /**
- * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
- * 8.4). The partner only finds the request gone: to tell it why would tell it what she said.
+ * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case
+ * (docs/concepts/support.md).
+ * The partner only finds the request gone: to tell it why would tell it what she said.
  */
 @Injectable()
 export class BarredPartnerService {

@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Who is kept from the case `s`: barred by an authority, or by its own word of a conflict of interest (domain reference 8.4). */
+/** Who is kept from the case `s`: barred by an authority, or by its own word of a conflict of interest (docs/concepts/support.md). */
 const KEPT_AWAY = `s.barred_partners || ARRAY(
   SELECT o.partner_id FROM offer o WHERE o.case_ref = s.case_ref AND o.decline_reason = 'conflict-of-interest'
   UNION SELECT k.partner_id FROM confirmation k WHERE k.case_ref = s.case_ref AND k.end_reason = 'conflict-of-interest')`;

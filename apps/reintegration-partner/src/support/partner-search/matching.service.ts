@@ -72,7 +72,7 @@ export class MatchingService {
   }
 }
 
-/** That a place is near somebody who is a danger is for the authority alone (domain reference 8.3): others read "place". */
+/** That a place is near somebody who is a danger is for the authority alone (docs/concepts/support.md#matching): others read "place". */
 function told(excluded: ExcludedPartner, caller: Caller): ExcludedPartner {
   const isAuthority = caller.roles.some((role) => role === 'officer' || role === 'senior-officer');
   const obstacles = excluded.obstacles.map((obstacle) => (obstacle === 'place-excluded' && !isAuthority ? 'place' : obstacle));

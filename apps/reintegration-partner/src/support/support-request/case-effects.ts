@@ -40,7 +40,7 @@ export interface Step {
   readonly needless?: readonly ConfirmationRow[];
   /** Confirmations taken back by their partner, with the reason; the others that end lapse. */
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
-  /** The loss is nobody's decision at the authority: AL-10 (domain reference 9). */
+  /** The loss is nobody's decision at the authority: AL-10 (docs/reference/generated/alerts.md). */
   readonly lossIsNews?: boolean;
   /** What ends promises that nobody takes back, while the case goes on. */
   readonly endedBy: 'time' | 'revised';
@@ -113,7 +113,7 @@ export interface Effects {
   readonly messages: object[];
 }
 
-/** Travel nearer than this makes a loss critical (domain reference 9, AL-10: within 72 h). */
+/** Travel nearer than this makes a loss critical (docs/reference/generated/alerts.md, AL-10: within 72 h). */
 const CRITICAL_DAYS = 3;
 
 /** What cannot be read from the cases themselves. */

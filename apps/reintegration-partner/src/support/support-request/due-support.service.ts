@@ -43,7 +43,7 @@ export class DueSupportService {
     });
   }
 
-  /** Confirmations past their validity, or not re-affirmed in time, end by themselves (domain reference 8.2). */
+  /** Confirmations past their validity, or not re-affirmed in time, end by themselves (docs/concepts/support.md). */
   async lapse(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const refs = (await portions.take(DUE_BATCH, (portion) => dueConfirmationCases(tx, this.clock.now(), portion))).map(

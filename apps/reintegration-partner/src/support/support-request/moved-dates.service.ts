@@ -21,7 +21,7 @@ import type { Validity } from './validity.js';
 
 /**
  * Places follow a date that moved out of the days a partner has confirmed, if it has them free then. A promise is not made for
- * somebody else: until the partner has said that it stands on the new days too, it counts for nothing (domain reference 3.4).
+ * somebody else: until the partner has said that it stands on the new days too, it counts for nothing (docs/concepts/support.md).
  */
 @Injectable()
 export class MovedDatesService {

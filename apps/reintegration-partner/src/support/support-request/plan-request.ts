@@ -57,7 +57,7 @@ export function planClosed<C extends LiveConfirmation, O extends OfferOnRecord>(
 }
 
 /**
- * What a need does to a case (domain reference 3.3 `revise`, 8.2): confirmations that still cover stay, the others end; a changed
+ * What a need does to a case (docs/concepts/support.md): confirmations that still cover stay, the others end; a changed
  * need is asked anew, an unchanged one only for what nobody is being asked for. A partner that declined for a conflict of interest
  * is never asked again in this case; the others are, once the need has changed.
  */

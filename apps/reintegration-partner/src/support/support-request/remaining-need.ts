@@ -8,7 +8,7 @@ import type { SupportCase } from './support-case.js';
 
 export const VISITS: ServiceCode = 'SV-26';
 
-/** The days of the journey: as they were planned, unless the person left on another one (domain reference 3.1, row 5a). */
+/** The days of the journey: as they were planned, unless the person left on another one (docs/concepts/lifecycle.md#states). */
 export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
   // Older records may hold more days than anybody can promise.
   const isCoverable = window !== null && window.latest <= lastDayAllowed(window.earliest);

@@ -40,7 +40,8 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
 
 /**
  * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
- * stale. A later revision re-opens a refused return (domain reference 3.1, state 6), unless it keeps the refusal; a withdrawn one stays ended.
+ * stale. A later revision re-opens a refused return (docs/concepts/lifecycle.md#states), unless it keeps the refusal; a withdrawn one stays
+ * ended.
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(

@@ -87,7 +87,10 @@ export const BY_LIAISON = `(SELECT p.has_account FROM partner p WHERE p.partner_
 export const isAskedByLiaison = ({ offers }: Pick<SupportCase, 'offers'>, partnerId: string | undefined): boolean =>
   offers.some((offer) => offer.partnerId === partnerId && offer.byLiaison);
 
-/** Domain reference 3.4: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is there in time. */
+/**
+ * See docs/concepts/support.md: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is
+ * there in time.
+ */
 export const housesElsewhere = (
   { siteChanged, services }: Pick<ConfirmationRow, 'siteChanged' | 'services'>,
   { need, phase }: Pick<SupportCase, 'need' | 'phase'>,
@@ -108,7 +111,7 @@ export interface SupportCase {
   readonly endedWell?: boolean;
   /** The day on which she was met; until then, and at the latest, that on which the longest journey would end. null: she has not left. */
   readonly arrivesBy: string | null;
-  /** Partners that the authority keeps from this case (domain reference 8.4). */
+  /** Partners that the authority keeps from this case (docs/concepts/support.md). */
   readonly barred: readonly string[];
   readonly need: SupportNeed;
   readonly nobodyFor: readonly ServiceCode[];

@@ -94,7 +94,7 @@ export function supportEnded({ confirmation, caseRef, withdrawn, partnerOut }: E
   return messageOf<SupportWithdrawn>(SupportWithdrawn, { ...fields, reason: withdrawn });
 }
 
-/** Who answers for a partner: its coordinator, and for one without an account whoever answers on its behalf (domain reference 8.2). */
+/** Who answers for a partner: its coordinator, and for one without an account whoever answers on its behalf (docs/concepts/support.md). */
 export const answersFor = ({ organisation, byLiaison }: Pick<OfferRow, 'organisation' | 'byLiaison'>): Audience[] => [
   { role: 'partner-coordinator', organisation },
   ...(byLiaison ? [{ role: 'partner-liaison' }] : []),

@@ -88,7 +88,7 @@ class OwnConfirmationDto {
   @ApiProperty({ enum: SUPPORT_CONDITIONS, isArray: true }) conditions!: SupportCondition[];
 }
 
-/** A request as a partner sees it (domain reference 8.5). What is optional comes with its own confirmation. */
+/** A request as a partner sees it (docs/concepts/support.md). What is optional comes with its own confirmation. */
 export class OfferedRequestDto {
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
   @ApiProperty({ example: 'SR-000123' }) number!: string;

@@ -5,7 +5,7 @@ import type { Window } from '../../catalogue/need/support-need.js';
 import type { ConfirmationRow } from './support-case.js';
 
 export interface Validity {
-  /** Until the last day of the window and three days (domain reference 8.2). */
+  /** Until the last day of the window and three days (docs/concepts/support.md). */
   readonly validUntil: Date;
   /** Given more than 30 days ahead: lapses then unless re-affirmed; null otherwise. */
   readonly reaffirmBy: Date | null;

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 
 class ReasonView {
-  /** The condition that decided, in the notation of the domain reference. */
+  /** The condition that decided, in the notation of docs/development/rulebook.md. */
   @ApiProperty({ example: 'maybe(threatsReceived)' }) expression!: string;
   /** What was stated, where it looks at a fact or a flag. */
   @ApiPropertyOptional({ type: Object }) value?: unknown;

@@ -73,7 +73,7 @@ export function isCore(code: string): code is SafeguardCode {
   return Object.hasOwn(SAFEGUARDS, code);
 }
 
-/** L1 of domain reference 5.2; all others have no lift. */
+/** L1 of docs/concepts/decisions.md#waivers; all others have no lift. */
 export function isLiftable(code: string): boolean {
   return isCore(code) && SAFEGUARDS[code].lift === 'L1';
 }

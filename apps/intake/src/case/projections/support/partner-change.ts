@@ -2,7 +2,10 @@ import { isHousing } from '@safeguard/contracts';
 import type { EvidenceKind, ServiceCode } from '@safeguard/contracts';
 import type { CaseSnapshot, Decision } from '../../state/case-snapshot.js';
 
-/** Papers that are agreed with, and name, whoever gives these services: safety plan, a child's care, reception, treatment (domain reference 4.2). */
+/**
+ * Papers that are agreed with, and name, whoever gives these services: safety plan, a child's care, reception, treatment
+ * (docs/concepts/evidence.md).
+ */
 const AGREED_WITH: readonly (readonly [EvidenceKind, readonly ServiceCode[]])[] = [
   ['EV-02', ['SV-18']],
   ['EV-20', ['SV-12', 'SV-13']],
@@ -26,6 +29,6 @@ const ON_A_JOURNEY: readonly ServiceCode[] = ['SV-01', 'SV-02'];
 export const isMetByAnotherSince = ({ takenOver }: CaseSnapshot, plannedAt: Date): boolean =>
   takenOver.some(({ service, since }) => ON_A_JOURNEY.includes(service) && since > plannedAt);
 
-/** Domain reference 3.4: another confirmation needs a new decision where the place differs from the one that was signed for. */
+/** See docs/concepts/lifecycle.md: another confirmation needs a new decision where the place differs from the one that was signed for. */
 export const isHousedElsewhereSince = ({ takenOver }: CaseSnapshot, { decidedAt }: Decision): boolean =>
   takenOver.some(({ service, since }) => isHousing(service) && since > decidedAt);

@@ -17,7 +17,7 @@ export interface SupportCover {
 
 /**
  * Never declined away: a child's services, and protection, which the safeguards that ask for it name also while they are open or lifted
- * (domain reference 8.2); and, by our own rule, reception, a caseworker and the emergency line. They
+ * (docs/concepts/support.md); and, by our own rule, reception, a caseworker and the emergency line. They
  * are kept open whether she takes them or not, so that nobody leaves without a partner who has said yes.
  */
 const KEPT_OPEN: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-18', 'SV-23', 'SV-24'];
@@ -46,7 +46,7 @@ export function declinedAfterCounselling(standing: CaseSnapshot): readonly Servi
 
 /**
  * Coverage of the planned date, which is every day of the window, and of the place: each service by one standing confirmation
- * (domain reference 8.1). `support_cover` of the database guard is its twin until she has left.
+ * (docs/reference/generated/codes.md#services). `support_cover` of the database guard is its twin until she has left.
  */
 export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
   const { current, supportRequest } = standing;

@@ -103,7 +103,7 @@ function languagesOf(speaking: readonly Fields[]): string[] {
   return [...new Set(codes.filter((code) => LANGUAGE.test(code)))].sort().slice(0, 50);
 }
 
-/** Addresses are read for country and region only, and not kept: where a shelter is concerns nobody (domain reference 10). */
+/** Addresses are read for country and region only, and not kept: where a shelter is concerns nobody (docs/concepts/data-protection.md). */
 function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace | null {
   const placeId = location.id();
   const label = location
