@@ -31,7 +31,7 @@ test('every act is for somebody, and no right is granted without a relation', ()
   }
 });
 
-test('domain reference 2: judgements are human acts of the authority; who runs or analyses sees no case', () => {
+test('judgements are human acts of the authority; who runs or analyses sees no case', () => {
   expect(rolesFor('return.second-approve')).toEqual(['senior-officer']);
   for (const act of JUDGEMENTS) {
     expect(isHumanAct(act)).toBe(true);

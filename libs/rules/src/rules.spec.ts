@@ -106,7 +106,7 @@ describe('a condition is refused, with file, line, rule and reason', () => {
   });
 });
 
-describe('reading rules of domain reference 4.0', () => {
+describe('reading rules', () => {
   test.each<[string, Purpose, string, boolean, boolean, boolean]>([
     // source, purpose, stated value, truth with evidence, without it, of unknown
     ['maybe(f.threatsReceived)', 'applies', 'no', false, true, true],
@@ -196,7 +196,7 @@ describe('reading rules of domain reference 4.0', () => {
   });
 });
 
-describe('standing readings of domain reference 5.1', () => {
+describe('standing readings', () => {
   const applies = compile("may(f.asylumStatus, ['pending', 'protected'])", 'applies');
   const met = compile("is(f.remedyStatus, ['concluded']) && ev('EV-27')", 'met');
   const under = (mode: Mode, facts: Facts, evidence: Record<string, EvidenceState> = {}) =>
@@ -321,7 +321,7 @@ describe('law of 4.0 for every condition the loader accepts', () => {
   });
 });
 
-describe('evidence on file (domain reference 4.2)', () => {
+describe('evidence on file', () => {
   const rules = {
     validDays: Object.fromEntries(Object.entries(EVIDENCE_KINDS).map(([kind, { validDays }]) => [kind, validDays])),
     boundToWindow: new Set(['EV-22']),

@@ -16,7 +16,7 @@ const indicator = (code: string) => rules.dimensions.flatMap(({ indicators }) =>
 const allAt = (level: DestinationLevel): Record<string, DestinationLevel> =>
   Object.fromEntries(rules.dimensions.map(({ code }) => [code, level]));
 
-describe('domain reference 6, destination level', () => {
+describe('destination level', () => {
   test.each<[Record<string, DestinationLevel>, DestinationLevel]>([
     [{}, 'low'],
     [{ D6: 'moderate', D7: 'moderate' }, 'low'],
@@ -65,7 +65,7 @@ describe('domain reference 6, destination level', () => {
   });
 });
 
-describe('domain reference 6, cut-offs', () => {
+describe('cut-offs', () => {
   test.each<[string, number | string, string | null]>([
     ['ucdp-deaths', 24, 'low'],
     ['ucdp-deaths', 25, 'moderate'],

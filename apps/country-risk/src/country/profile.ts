@@ -174,8 +174,7 @@ export function flagsTogether(flags: Readonly<Record<string, Tri>>, rules: Desti
 }
 
 /**
- * Without an entry a flag is `no` where somebody looked into what feeds it and that look is current, else `unknown` (docs/decisions, "A
- * silent flag is no where somebody watches").
+ * Without an entry a flag is `no` where somebody looked into what feeds it and that look is current, else `unknown` (ADR 0010).
  */
 function readFlags(entries: readonly FlagEntry[], rules: DestinationRules, indicators: readonly ReadIndicator[]): Record<string, Tri> {
   const current = indicators.filter(({ fresh }) => fresh).map(({ value }) => value);

@@ -56,7 +56,7 @@ const d1 = (values: readonly IndicatorValue[], overrides: readonly RegionOverrid
 
 const MEXICO = [value('ucdp-deaths', 13_877), value('ucdp-deaths-per-million', 109), value('wgi-political-stability', 22)];
 
-describe('domain reference 6, region overrides', () => {
+describe('region overrides', () => {
   test('D1 of a region is its own figure where there is a fresh one, without a population the worse level stands', () => {
     const regional = [...MEXICO, value('ucdp-deaths', 12, 'MX-YUC'), value('ucdp-deaths', 1_400, 'MX-GUA')];
     expect([d1(regional, [], 'MX-YUC'), d1(regional, [], 'MX-GUA'), d1(regional, [], 'MX-SON'), d1(regional, [], null)]).toEqual([

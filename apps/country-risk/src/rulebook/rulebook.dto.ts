@@ -55,7 +55,7 @@ class ReadByView {
   /** fact, flag, level, evidence, service */
   @ApiProperty() kind!: string;
   @ApiProperty({ example: 'travelFitness' }) name!: string;
-  @ApiProperty({ required: false, description: 'Code of the fact, domain reference 4.1' }) code?: string;
+  @ApiProperty({ required: false, description: 'Code of the fact, as listed in docs/reference/generated/codes.md' }) code?: string;
   @ApiProperty({ required: false }) title?: string;
   /** Who establishes the fact, or issues the evidence. */
   @ApiProperty({ required: false, type: [String] }) by?: readonly string[];

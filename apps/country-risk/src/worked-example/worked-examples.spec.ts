@@ -20,7 +20,7 @@ const examples = existsSync(shared) ? (JSON.parse(readFileSync(shared, 'utf8')) 
 
 // Beside the repository or not there: `rulebook/cases/worked.yaml` has the same examples.
 for (const { id, input, expect: expected } of examples) {
-  test(`domain reference 12, ${id}: to the letter`, () => {
+  test(`worked example ${id}: to the letter`, () => {
     expect(workExample(input, rulebook, needOf)).toEqual(expected);
   });
 }

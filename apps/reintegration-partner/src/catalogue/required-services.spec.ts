@@ -55,7 +55,7 @@ const WORKED: readonly (readonly [string, Facts, readonly string[]])[] = [
   ],
 ];
 
-test.each(WORKED)('domain reference 12: %s requires the eight and what its facts add', (_, differences, more) => {
+test.each(WORKED)('worked example %s requires the eight and what its facts add', (_, differences, more) => {
   const facts = baselineFacts({ isChild: 'no', dependentChildren: 'no', exposedGroup: 'not-disclosed', ...differences });
   expect(codes(facts).sort()).toEqual([...THE_EIGHT, ...more].sort());
 });

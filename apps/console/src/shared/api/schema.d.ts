@@ -17770,7 +17770,7 @@ export interface components {
             kind: string;
             /** @example travelFitness */
             name: string;
-            /** @description Code of the fact, domain reference 4.1 */
+            /** @description Code of the fact, as listed in docs/reference/generated/codes.md */
             code?: string;
             title?: string;
             by?: string[];

@@ -14,7 +14,7 @@ export const isRegistered = (role: LinkedRole): boolean => REGISTERED.includes(r
 
 /**
  * The consent without which this is not asked: its link goes to the country of origin, and tells that somebody is to come
- * (docs/concepts/support.md, 10). What protection there is (EV-03) can be asked about nobody; a guardian is appointed (EV-19) where the
+ * (docs/concepts/support.md). What protection there is (EV-03) can be asked about nobody; a guardian is appointed (EV-19) where the
  * child is now.
  */
 export function consentToAsk(role: LinkedRole, kinds: readonly LinkedKind[], namesSomebody: boolean): 'CN-02' | 'CN-03' | null {

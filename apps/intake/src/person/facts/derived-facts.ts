@@ -202,7 +202,7 @@ function withoutUnknownIn(facts: Readonly<Record<string, unknown>>): Facts {
 }
 
 /**
- * Facts by the system (column By = s) and the values of the whole return, from what people stated (docs/concepts/risk-review.md,
+ * Facts by the system and the values of the whole return, from what people stated (docs/concepts/risk-review.md,
  * docs/reference/generated/codes.md#facts).
  */
 export function deriveFacts(stated: Stated): Derived {
