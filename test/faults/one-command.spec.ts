@@ -135,7 +135,7 @@ describe('npm start', () => {
   test('what a service logs stands in the one terminal, under its name', async () => {
     for (const part of SERVICES) appendFileSync(join(folder, `logs/${part}.log`), `said by ${part}\n`);
     const isShown = (part: Part): boolean => new RegExp(`^${part} +│ said by ${part}$`, 'm').test(system.terminal());
-    await until(() => SERVICES.every(isShown), 10_000, 'the lines of every service');
+    await until(() => SERVICES.every(isShown), undefined, 'the lines of every service');
   });
 
   inFullRun('each service is content with 150 MB when idle', async () => {

@@ -15,9 +15,10 @@ const IN_MEMORY = '/dev/shm';
 const ROOM_NEEDED = 4e9;
 /**
  * PostgreSQL plans a prepared statement six times before it keeps a plan, and a connection of a test seldom lives longer: that was a
- * third of its time. The full run, fault tests and benchmarks leave it the choice, as an installation does.
+ * third of its time. Autovacuum would discard those plans at random moments.
+ * The full run, fault tests and benchmarks leave it the choice, as an installation does.
  */
-const PLANS = process.env.TEST_FULL === '1' ? {} : { plan_cache_mode: 'force_generic_plan' };
+const PLANS = process.env.TEST_FULL === '1' ? {} : { plan_cache_mode: 'force_generic_plan', autovacuum: 'off', jit: 'off' };
 
 /** Of random cases: the same few in everybody's run, others in each full one, which can be repeated. */
 function chooseSeed() {

@@ -263,7 +263,7 @@ describe('raw requests', () => {
     socket
       .end(head('POST /api/returns/stop', 'content-type: application/json', 'content-length: 2').replace(token, unseen) + '{}')
       .resume();
-    await until(() => reached.length > 0, 10_000);
+    await until(() => reached.length > 0);
     expect(reached).toMatchObject([{ body: '{}', headers: { [CLIENT_NETWORK_HEADER]: '127.0.0.0/24' } }]);
   });
 

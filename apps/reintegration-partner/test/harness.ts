@@ -81,7 +81,7 @@ export class PartnerHarness extends ServiceHarness {
 
   /** Waits for a message that left. */
   async expectLeft<T extends object>(messageClass: MessageClass<T>, holds: (message: T) => boolean): Promise<T> {
-    return until(() => this.left(messageClass, holds)[0], 10_000, `${messageClass.type} that ${holds.toString().slice(0, 120)}`);
+    return until(() => this.left(messageClass, holds)[0], undefined, `${messageClass.type} that ${holds.toString().slice(0, 120)}`);
   }
 
   send(message: object, id?: string): Promise<string> {

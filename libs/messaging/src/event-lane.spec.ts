@@ -64,7 +64,7 @@ test('a handler gets what arrived while it was busy, one type at a time, never m
   const later = Array.from({ length: 300 }, () => submitted());
   await Promise.all(later.map((message) => probe.sendEvent(message)));
   // Prefetch: two batches are in hand at most, and the rest stays with the broker, for whatever replica is free.
-  await until(async () => (await probe.depth('country-risk.events')) === 302 - 2 * 128, 10_000, 'the rest to be left in the queue');
+  await until(async () => (await probe.depth('country-risk.events')) === 302 - 2 * 128, undefined, 'the rest to be left in the queue');
   expect(batches).toHaveLength(2); // bounded: no third while two run
   open();
   await until(() => batches.flat().length === 302);

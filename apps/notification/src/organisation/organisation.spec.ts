@@ -148,10 +148,10 @@ test('other services are told when an organisation works, at once and again for 
   for (const holidays of [[], calendar.holidays]) await arrange(holidays);
   expect((await arrange(['2027-08-31'])).status).toBe(412); // it would take away a colleague's holiday
   const latest = { ...calendar, organisation: 'ngo-harbour', calendarVersion: 2 };
-  await until(() => said()[1], 10_000, 'both calendars');
+  await until(() => said()[1], undefined, 'both calendars');
   expect(said()).toContainEqual(latest);
   expect(await service.app.get(OrganisationService).sayCalendars()).toBe(0);
-  await until(() => said()[2], 10_000, 'the calendar once more');
+  await until(() => said()[2], undefined, 'the calendar once more');
   expect(said()[2]).toEqual(latest);
 });
 

@@ -593,7 +593,7 @@ test('a file waits for a service that does not keep up, so that no alert stands 
     for (let looks = 0; looks < 5; looks += 1) {
       intake.clock.advance({ minutes: 1 });
       const before = await looked();
-      await until(async () => (await looked()) !== before, 10_000);
+      await until(async () => (await looked()) !== before);
     }
     const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
     expect(body.status).toBe('applying');

@@ -18,7 +18,7 @@ beforeAll(async () => {
   service = await PartnerHarness.start();
   people = await service.probe.answerFor('intake', { same: false });
   const [one, other] = [{ userId: 'one' }, { userId: 'other', authenticatedAt: 1 }];
-  await until(() => service.app.get(OtherEyes).areTwo(one, other).catch(() => false), 10_000, 'a way to ask intake'); // prettier-ignore
+  await until(() => service.app.get(OtherEyes).areTwo(one, other).catch(() => false), undefined, 'a way to ask intake'); // prettier-ignore
 });
 afterAll(() => service.stop());
 beforeEach(() => service.emptyDirectory());
