@@ -4,7 +4,7 @@ import { recordsWithGeneratedDestinations } from './ctdc.js';
 import { Mesh } from './mesh.js';
 
 /** A slice of the 91,043 records; the import benchmark takes all of them. */
-const ROWS = process.env['TEST_FULL'] === '1' ? 1_000 : 40;
+const ROWS = 1_000;
 const COMPLETED = 6;
 
 let mesh: Mesh;

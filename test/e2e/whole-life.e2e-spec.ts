@@ -1,7 +1,7 @@
 import { ALERT_CODES, messageOf, ReturnDeparted } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { StalledWork } from '@safeguard/messaging';
-import { SIGNED, until } from '@safeguard/testing';
+import { inFullRun, SIGNED, until } from '@safeguard/testing';
 import { Probe } from '../../libs/messaging/test/harness.js';
 import { ErasureWorker } from '../../apps/country-risk/src/erasure/erasure.worker.js';
 import { AbsenceService } from '../../apps/notification/src/presence/absence.service.js';
@@ -48,7 +48,7 @@ async function told(user: DemoUserName, code: string, caseRef?: string): Promise
   heard.add(code);
 }
 
-test('alerts go from their cause to the list of somebody they are for', async () => {
+inFullRun('alerts go from their cause to the list of somebody they are for', async () => {
   const post = async (user: DemoUserName, path: string, body: object, revision?: number): Promise<void> => {
     const answer = await mesh.send(user, 'post', path, body, revision);
     if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
@@ -275,7 +275,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   await told('olga.officer', 'AL-45', outside);
   await mesh.within('notification').get(AbsenceService).look();
   await told('otto.operator', 'AL-34');
-}, 300_000);
+});
 
 test('V-0 from registration to closing: approved, told, waited for, checked, rebooked, departed, met, followed up, closed', async () => {
   // Months have passed: without this month's values of the destination nobody would leave, and rightly.
@@ -415,12 +415,12 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   expect(page).not.toContain('<span lang="en">');
 });
 
-test('AL-22: after years without a newer edition the analysts are told', async () => {
+inFullRun('AL-22: after years without a newer edition the analysts are told', async () => {
   await mesh.advance({ days: 730 });
   await mesh.restartService('country-risk');
   await told('ana.analyst', 'AL-22');
 });
 
-test('no alert of the catalogue was left out', () => {
+inFullRun('no alert of the catalogue was left out', () => {
   expect([...heard].sort()).toEqual([...ALERT_CODES].sort());
 });

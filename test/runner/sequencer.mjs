@@ -14,7 +14,9 @@ export default class LongestFirst {
       return ({ path, context }) => path.startsWith(`${context.config.rootDir}${part}`);
     };
     const [ofSystem, others] = [tests.filter(isIn('test')), tests.filter((test) => !isIn('test')(test))];
-    const browsers = ofSystem.filter(isIn('test', 'browser')).sort(bySize);
+    // The longest of all, although its file is short.
+    const isRoles = ({ path }) => path.endsWith(`${sep}roles.spec.ts`);
+    const browsers = ofSystem.filter(isIn('test', 'browser')).sort((a, b) => isRoles(b) - isRoles(a) || bySize(a, b));
     const isKilling = isIn('test', 'faults');
     const system = ofSystem.filter((test) => !browsers.includes(test)).sort((a, b) => isKilling(b) - isKilling(a) || bySize(a, b));
     const order = [];

@@ -20,11 +20,10 @@ import { rehearseOnly } from './rehearsal.js';
 
 /**
  * Every call on a case × role × how the caller stands to it × state of the case, against the policy's table: thousands of requests,
- * none of which changes anything. `npm test` sends every twenty-ninth, TEST_FULL=1 all, TEST_PART=2/8 the second eighth of them.
+ * none of which changes anything. TEST_PART=2/8 sends the second eighth of them.
  */
 const STANDS = ['own', 'elsewhere', 'invited', 'supporting'] as const;
 type Stands = (typeof STANDS)[number];
-const STEP = 29;
 const AT_ONCE = 6;
 const ORGANISATIONS: Readonly<Record<Stands, string>> = {
   own: 'authority-north',
@@ -181,7 +180,7 @@ test('every call on a case does what the table says, for every role, relation an
       return STANDS.flatMap((stands) => RETURN_STATES.map((state) => ({ call, role, stands, state })));
     }),
   );
-  const chosen = all.filter(ofThisRun(STEP));
+  const chosen = all.filter(ofThisRun(1));
   await rehearseOnly('intake', (sql) => intake.outside.query(sql));
   const wrong: string[] = [];
   const tried = { count: 0 };

@@ -6,7 +6,6 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { DemoUserName } from '@safeguard/identity';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { AttentionRaised } from '@safeguard/contracts';
-import { sqlStateOf } from '@safeguard/persistence';
 import { KEPT_ALIVE, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestUser, TestVhost } from '@safeguard/testing';
 import type pg from 'pg';
@@ -22,8 +21,6 @@ import type { CaseFile, Given } from './case-file.js';
 import { MovingClock } from './moving-clock.js';
 import { startNeighbour } from './neighbours.js';
 import type { RunningNeighbour } from './neighbours.js';
-
-const DEADLOCK = '40P01';
 
 export interface Sent {
   readonly revision?: number;
@@ -169,17 +166,6 @@ export class ActingIntake {
   /** A prompt of another authority. */
   connectionsOf(organisation: string): Promise<pg.Client> {
     return this.connections.open('intake_acts', { organisation });
-  }
-
-  /** For migrations. The workers run meanwhile and lock tables in another order: what loses a deadlock to them is sent again. */
-  async connectionOfOwner(): Promise<{ query(sql: string, values?: unknown[]): Promise<pg.QueryResult> }> {
-    const owner = await this.connections.open('owner');
-    const query = (sql: string, values?: unknown[]): Promise<pg.QueryResult> =>
-      owner.query(sql, values).catch((error: unknown) => {
-        if (sqlStateOf(error) !== DEADLOCK) throw error;
-        return query(sql, values);
-      });
-    return { query };
   }
 
   givenBy(acts: pg.Client, organisation: string, differences: Given = {}): Promise<CaseFile> {

@@ -3,9 +3,6 @@ import { RunningService } from '../../test/running-service.js';
 import { csvOf, SAMPLE_TABLES } from '../../test/sample-files.js';
 import type { SampleTable } from '../../test/sample-files.js';
 
-/** All of them with TEST_FULL=1; otherwise one in so many, others of each source. The reader itself meets all of them every time. */
-const ONE_IN = process.env['TEST_FULL'] === '1' ? 1 : 29;
-
 let service: RunningService;
 const send = ({ source, given }: Pick<SampleTable, 'source' | 'given'>, file: Buffer) =>
   service.sendFile(new URLSearchParams({ source, ...given }).toString(), file, 'application/octet-stream');
@@ -23,14 +20,14 @@ const kept = (): Promise<object[]> =>
   service.rows(`SELECT (SELECT count(*) FROM indicator_value) AS "values", (SELECT count(*) FROM flag_entry) AS flags,
     (SELECT sum(version) FROM country_profile) AS versions, (SELECT count(*) FROM indicator_import) AS imports`);
 
-test.each(SAMPLE_TABLES.map((sample, index) => [sample.source, sample, index] as const))(
+test.each(SAMPLE_TABLES.map((sample) => [sample.source, sample] as const))(
   '%s: the table is previewed; damaged ones are refused through the door, with row and column, and change nothing',
-  async (_, sample, at) => {
+  async (_, sample) => {
     const good = await send(sample, Buffer.from(csvOf(sample.header, sample.rows)));
     expect({ status: good.status, text: good.text }).toMatchObject({ status: 201 });
     const before = await kept();
     const wrong: string[] = [];
-    for (const { title, bytes, names } of damagesOf(sample).filter((_, index) => (index + at) % ONE_IN === 0)) {
+    for (const { title, bytes, names } of damagesOf(sample)) {
       const { status, body } = await send(sample, bytes());
       const { type, errors = [] } = body as { type?: string; errors?: { pointer: string }[] };
       const row = names?.row === undefined ? '' : `row ${String(names.row)}`;

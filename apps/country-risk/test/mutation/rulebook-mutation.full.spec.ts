@@ -12,8 +12,7 @@ import { areEquivalent } from './equivalence.js';
 import { mutantsOf, three, truth } from './mutants.js';
 import type { Tree } from './mutants.js';
 
-const FULL = process.env['TEST_FULL'] === '1';
-const RANDOM_CASES = FULL ? 5_000 : 1_500;
+const RANDOM_CASES = 5_000;
 
 const rulebook = loadRulebook();
 const environment = environmentOf(rulebook.content);

@@ -7,9 +7,7 @@ import { zipOf } from '../../../test/zip.js';
 import { shippedRulebook } from '../../rulebook/load-rulebook.js';
 
 const CHILD = join(dirname(shippedRulebook()), 'test/read-in-child.mjs');
-/** A gigabyte in the full run; what shows the same in the everyday one. */
-const isFull = process.env['TEST_FULL'] === '1';
-const MEGABYTES = isFull ? 1024 : 12;
+const MEGABYTES = 1024;
 const MOST_MB = 400;
 /** Held lower, so that a busy machine does not take a workbook to the limit. */
 const MOST_WORKBOOK_MB = 320;
@@ -27,7 +25,7 @@ async function readInChild(...asked: readonly (readonly [name: string, size: num
     .split('\n')
     .map((line) => JSON.parse(line) as Outcome);
 }
-const PATIENCE_MS = isFull ? 3_000_000 : 280_000;
+const PATIENCE_MS = 3_000_000;
 
 test(
   'what the test itself holds is not counted as the reader’s',
@@ -98,9 +96,7 @@ describe(`hostile files of ${String(MEGABYTES)} MB are refused, name their row, 
     ['blank lines', MEGABYTES, 'row 1', 'header'],
     ['a gzip of blanks', MEGABYTES, 'row 1', 'csv'],
     // A million rows take their time however small the file is.
-    ...(isFull ? ['commas in lines below a header', 'a gzip of lines of commas'] : []).map(
-      (name) => [name, MEGABYTES, 'row 1000001', 'rows'] as const,
-    ),
+    ...['commas in lines below a header', 'a gzip of lines of commas'].map((name) => [name, MEGABYTES, 'row 1000001', 'rows'] as const),
     ['a list of lists', MEGABYTES, 'file', 'size'],
     ['tags without text', MEGABYTES, 'file', 'size'],
     // Just small enough to be read whole.
@@ -120,10 +116,9 @@ describe(`hostile files of ${String(MEGABYTES)} MB are refused, name their row, 
     expect(outcomes[index]?.maxRssMb).toBeLessThan(MOST_MB);
   });
 
-  test('events without end: taken while there are not too many, in the same memory', () => {
+  test('events without end: refused after a million, in the same memory', () => {
     const outcome = outcomes.at(-1);
-    if (isFull) expect(outcome).toMatchObject({ refused: { pointer: 'row 1000001', rule: 'rows' } });
-    else expect(outcome?.taken).toBeGreaterThan(70_000);
+    expect(outcome).toMatchObject({ refused: { pointer: 'row 1000001', rule: 'rows' } });
     expect(outcome?.maxRssMb).toBeLessThan(MOST_MB);
   });
 });
