@@ -57,7 +57,8 @@ test('the preview of a crisis in a transit country counts the approvals that int
   const preview = async (): Promise<unknown> => (await mesh.send('ana.analyst', 'post', '/api/country-events/preview', crisis)).body;
   const caseRef = await ready(mesh, baselineCase(mesh, { facts }));
   expect(await preview()).toEqual({ changedReturns: 5, suspendedApprovals: 0 });
-  await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  const decided = await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  expect(decided.body).toMatchObject({ state: 'approved' });
   expect(await preview()).toEqual({ changedReturns: 5, suspendedApprovals: 5 });
   expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'approved' });
   await event(crisis);
