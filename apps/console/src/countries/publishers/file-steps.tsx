@@ -27,7 +27,7 @@ export function FileSteps({ file }: { readonly file: UploadedTable }) {
       <Step number={1} title={t('file')} hint={t('file.hint')}>
         <TextInput
           type="file"
-          aria-label={t('file')}
+          label={t('file.label')}
           maw={560}
           onChange={({ currentTarget }) => {
             const chosen = currentTarget.files?.[0];

@@ -8,11 +8,14 @@ type Props = Pick<components['schemas']['AddedPublisherView'], 'direction' | 'th
 
 const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
 
-/** The thresholds in words: which values give which level. */
+/** The thresholds in words: which values give which level. Nothing while they are out of order. */
 export function LevelBands({ direction, thresholds: { moderate, high, extreme } }: Props) {
   const { t } = useTranslation('publishers');
   const format = useFormat();
-  const bounds = [moderate, high, ...(extreme == null ? [] : [extreme])].map((bound) => format.number(bound));
+  const numbers = [moderate, high, ...(extreme == null ? [] : [extreme])];
+  const sign = direction === 'higher-is-worse' ? 1 : -1;
+  if (numbers.some((bound, index) => sign * (bound - (numbers[index - 1] ?? -sign * Infinity)) <= 0)) return null;
+  const bounds = numbers.map((bound) => format.number(bound));
   return (
     <Group component="ul" gap="lg" p={0} m={0} align="flex-start" aria-label={t('thresholds')}>
       {LEVELS.slice(0, bounds.length + 1).map((level, index) => {

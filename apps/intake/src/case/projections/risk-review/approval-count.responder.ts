@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { MessagePattern, Payload } from '@nestjs/microservices';
 import { ApprovalCountQuestion } from '@safeguard/contracts';
 import type { ApprovalCountAnswer } from '@safeguard/contracts';
-import { SYSTEM, Transactions } from '@safeguard/persistence';
+import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 
 /**
  * Tells country-risk how many approvals a change would suspend. `reevaluate_approvals` suspends a valid approval whenever a review brings
@@ -10,7 +10,8 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
  */
 @Controller()
 export class ApprovalCountResponder {
-  constructor(private readonly transactions: Transactions) {}
+  // The default role sees only the cases of the user it acts for, and would count none.
+  constructor(@InjectTransactions('projections') private readonly transactions: Transactions) {}
 
   @MessagePattern<string>(ApprovalCountQuestion.type)
   async count(@Payload() { caseRefs }: ApprovalCountQuestion): Promise<ApprovalCountAnswer> {
