@@ -48,7 +48,7 @@ test('an analyst adds a publisher from a workbook; a second one sees the impact 
     ...{ 'Web address': 'https://institute.example', Edition: 'first', 'End of the period': dayFrom(mesh, -30) },
     ...{ Lowest: '0', Highest: '100', 'Moderate risk below': '60', 'High risk below': '40', 'Extreme risk below': '20' },
   };
-  for (const [label, text] of Object.entries(typed)) await page.getByLabel(new RegExp(`^${label}`)).fill(text);
+  for (const [label, text] of Object.entries(typed)) await page.getByLabel(new RegExp(`^${label}( |$)`)).fill(text);
   await findsNothing(page, 'the completed form', 'light');
   await page.keyboard.press('Enter');
   await page.getByText('A second analyst must confirm this.').waitFor();

@@ -21,7 +21,6 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type pg from 'pg';
 import request from 'supertest';
-import { requestsQueue } from '../../../libs/messaging/src/topology.js';
 import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
@@ -178,7 +177,7 @@ export class RunningService {
   /** Answers as intake would until closed: accounts belong to different people, and these returns are approved. */
   async asIntake(approved: ReadonlySet<string> = new Set()): Promise<{ close(): Promise<void> }> {
     const channel = await this.broker.createChannel();
-    await channel.consume(requestsQueue('intake'), (message) => {
+    await channel.consume('intake.requests', (message) => {
       if (message === null) return;
       const { caseRefs } = JSON.parse(message.content.toString()) as { caseRefs?: string[] };
       const answer = caseRefs === undefined ? { same: false } : { approved: caseRefs.filter((caseRef) => approved.has(caseRef)).length };

@@ -140,5 +140,5 @@ export function addedPublisherView(stored: StoredPublisher, userId: string): Add
 
 export function publisherPreviewView({ publisher, countries, impact }: PublisherPreview, userId: string): PublisherPreviewView {
   const { titles, names } = publisher.lastLayout;
-  return { ...addedPublisherView(publisher, userId), valueColumn: titles.value, names, countries, impact };
+  return Object.assign(addedPublisherView(publisher, userId), { valueColumn: titles.value, names, countries, impact });
 }

@@ -10,8 +10,13 @@ const SETTINGS = {
 const FILE = 'Court access 2026\n\nCountry,Score\nGeorgia,10\nAlbania,99\nAntarctica,5\nEurope,70\n';
 const georgia = onRecord();
 let service: RunningService;
+let replica: RunningService['app'];
 let publisherId: string;
 
+/** The following requests go to the other replica. */
+function switchReplica(): void {
+  [service.app, replica] = [replica, service.app];
+}
 const act = (action: string, analyst: DemoUserName, body = {}) => service.enter(`/api/publishers/${publisherId}/${action}`, body, analyst);
 const withdraw = (analyst: DemoUserName) => act('withdrawal', analyst, { reason: 'The wrong column was read.' });
 const preview = async () => (await service.read('anton.analyst', `/api/publishers/${publisherId}`)).body;
@@ -20,6 +25,7 @@ const ruleOfLaw = async (country: string) =>
 const upload = async (file: string): Promise<string> => (await service.upload('/api/publishers/uploads', file, 'text/csv')).body.uploadId;
 async function propose(settings: object = {}) {
   const uploadId = await upload(FILE);
+  switchReplica();
   const { layout } = (await service.read('ana.analyst', `/api/publishers/uploads/${uploadId}`)).body;
   return service.enter('/api/publishers', { ...SETTINGS, uploadId, layout, names: [{ name: 'Europe', country: null }], ...settings });
 }
@@ -35,8 +41,13 @@ beforeAll(async () => {
   service = await RunningService.start();
   await service.asIntake(new Set([georgia.caseRef]));
   await service.submit([georgia]);
+  replica = service.app;
+  await service.run();
 }, 60_000);
-afterAll(() => service.stop());
+afterAll(async () => {
+  await replica.close();
+  await service.stop();
+});
 
 test.each([
   [{ direction: 'higher-is-worse' }, '#/thresholds/high'],
@@ -81,6 +92,7 @@ test('a proposal counts only once a second analyst confirms it; then it raises l
   expect(await ruleOfLaw('GE')).toEqual(before);
 
   expect((await act('confirmation', 'anton.analyst')).body.status).toBe('active');
+  switchReplica();
   const shown = {
     isAdded: true,
     title: SETTINGS.title,

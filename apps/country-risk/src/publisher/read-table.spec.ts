@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import writeXlsxFile from 'write-excel-file/node';
-import type { RefusedImport } from '../indicator/import-format.js';
+import { RefusedImport } from '../indicator/import-format.js';
 import { loadSources } from '../indicator/source/load-sources.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { CountryNames } from './country-names.js';
@@ -28,7 +28,8 @@ async function read(file: string | Buffer, chosen: PartialLayout = {}, names: { 
     const { values } = readTable(sheets, choices, { rule, licence: 'none', address: 'nowhere' }, known, context);
     return Object.fromEntries(values.map(({ country, value }) => [country, value]));
   } catch (error) {
-    return (error as RefusedImport).problems ?? error;
+    if (!(error instanceof RefusedImport)) throw error;
+    return error.problems;
   }
 }
 
