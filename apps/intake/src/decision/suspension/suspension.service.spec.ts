@@ -208,7 +208,7 @@ describe('a hand-over', () => {
     await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [first.returnId]);
     const ordering = order('mona.monitor', ofNorth);
     const waiting = `SELECT FROM pg_stat_activity
-      WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'INSERT INTO suspension_order%'`;
+      WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'INSERT INTO "suspension_order"%'`;
     await until(async () => (await intake.outside.query(waiting)).rowCount === 1);
     const meanwhile = await handOver(file);
     await intake.acts.query('ROLLBACK');

@@ -108,7 +108,7 @@ test('the service and the database clear the same departures', async () => {
       const service = await judgedByService(file.returnId, { now: new Date(now), departedAt: new Date(departedAt) });
       const refusal = await depart(file, approvalId, departedAt).then(
         () => null,
-        (error: Error) => error.message,
+        (error: unknown) => String(error),
       );
       expect({ service, refusal }).toEqual({
         service: refusal === null ? [] : expect.arrayContaining([expect.any(String), ...(refusal.match(SHARED_CODES) ?? [])]),
