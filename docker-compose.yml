@@ -140,7 +140,7 @@ services:
       DATABASE_URL: postgres://country_risk_app:${COUNTRY_RISK_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_country_risk
       AUDIT_KEY_FILE: /audit-key/country-risk/audit-country-risk.key
       COUNTRY_RISK_DEMONSTRATION: ${DEMONSTRATION:-false}
-      COUNTRY_RISK_SNAPSHOT: ${COUNTRY_RISK_SNAPSHOT:-true}
+      COUNTRY_RISK_SNAPSHOT: ${COUNTRY_RISK_SNAPSHOT:-}
       COUNTRY_RISK_RULEBOOK_ROLLBACK: ${RULEBOOK_ROLLBACK:-false}
       COUNTRY_RISK_AUTHORITY_STATES: ${COUNTRY_RISK_AUTHORITY_STATES:-}
       COUNTRY_RISK_SWEEP_MS: ${COUNTRY_RISK_SWEEP_MS:-}
