@@ -79,9 +79,12 @@ test('15.3.2: no call to somebody else follows a redirect, or is waited for with
     [...readFileSync(ROOT + name, 'utf8').matchAll(/(?:await|return) fetch\([^]{0,500}/g)].map(([call]) => ({ name, call })),
   );
   expect(calls.length).toBeGreaterThan(4);
-  expect(calls.filter(({ call }) => !call.includes("redirect: 'error'")).map(({ name }) => name)).toEqual([]);
+  // The feed client follows redirects within one origin and has its own deadlines. feed-http.client.spec.ts tests both.
+  const feeds = 'apps/country-risk/src/feed/feed-http.client.ts';
+  expect(calls.filter(({ call }) => !call.includes("redirect: 'error'")).map(({ name }) => name)).toEqual([feeds]);
   // The bucket's deadline ends when its answer begins (file-store.spec.ts): a slow reader must not lose the download.
   expect(calls.filter(({ call }) => !call.includes('signal: AbortSignal.timeout(')).map(({ name }) => name)).toEqual([
+    feeds,
     'apps/intake/src/documents/evidence-file/s3.store.ts',
   ]);
 });
