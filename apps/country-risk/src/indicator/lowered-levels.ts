@@ -24,11 +24,15 @@ const keyOf = ({ indicator, region }: IndicatorValue): string => `${indicator} $
  * less: no check can tell that from peace, so whoever applies it has to see it.
  */
 export function loweredLevels(
-  { country, indicators, overrides = [] }: ProfileSnapshot,
+  { country, indicators: inUse, overrides = [] }: ProfileSnapshot,
   values: readonly IndicatorValue[],
   rules: DestinationRules,
   today: string,
 ): LoweredLevel[] {
+  // An added indicator must not hide a lowering of another: it would take effect unseen once the added one is stale or withdrawn.
+  const indicators = inUse.filter(
+    ({ indicator, addedRule }) => addedRule === undefined || values.some((one) => one.indicator === indicator),
+  );
   const newest = new Map<string, IndicatorValue>();
   for (const value of [...indicators, ...values]) {
     const known = newest.get(keyOf(value));

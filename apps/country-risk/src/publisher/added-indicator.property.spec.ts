@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { levelOfValue } from '../country/dimension-level.js';
 import { readProfile, UNKNOWN_DESTINATION } from '../country/profile.js';
+import { loweredLevels } from '../indicator/lowered-levels.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { DIRECTIONS, ruleOf, settingsOf } from './publisher-rule.js';
 import type { IndicatorSettings } from './publisher-rule.js';
@@ -32,6 +33,13 @@ test.each([
   const rule = ruleOf('added', settings(direction, hasExtreme));
   expect([24.9, 25, 49.9, 50, 74.9, 75].map((value) => levelOfValue(rule, value)).join(' ')).toBe(levels);
   expect(settingsOf(rule)).toEqual(settings(direction, hasExtreme));
+});
+
+test('an added indicator does not hide that a file lowers the level beneath it', () => {
+  const of = (indicator: string, value: number) => ({ ...SOURCE, indicator, value, referenceEnd: '2026-12-01' });
+  const indicators = [of('wgi-rule-of-law', 1), { ...of('added', 99), addedRule: ruleOf('added', settings('higher-is-worse')) }];
+  const lowered = loweredLevels({ ...UNKNOWN_DESTINATION, indicators }, [of('wgi-rule-of-law', 99)], rules, '2027-01-03');
+  expect(lowered).toMatchObject([{ dimension: 'D2', to: 'low' }]);
 });
 
 test('an added indicator never lowers a level, fills an unknown dimension or answers a flag', () => {
