@@ -25,6 +25,7 @@ const READ_BY_ALL: Readonly<Record<string, string>> = {
   'country-risk.indicator_import_job': WORLD,
   'country-risk.indicator_value': WORLD,
   'country-risk.edition_extension': WORLD,
+  'country-risk.added_publisher': WORLD,
   'country-risk.flag_entry': WORLD,
   'country-risk.reported_event': WORLD,
   'country-risk.region_override': WORLD,
@@ -67,7 +68,7 @@ const ADDRESSED: Readonly<Record<string, Addressed>> = {
     reads: [...ALERTS, 'reviewed_return'],
     writes: [
       ...['country_profile', 'profile_version', 'indicator_import', 'indicator_import_job', 'indicator_value', 'flag_entry'],
-      'edition_extension',
+      ...['edition_extension', 'added_publisher'],
       ...['reported_event', 'region_override', 'region_note', 'region_note_retraction'],
     ],
   },
