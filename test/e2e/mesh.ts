@@ -208,7 +208,9 @@ export class Mesh {
     this.apps.delete(service);
   }
 
-  async restartService(service: Service): Promise<void> {
+  /** Changed settings also apply to later restarts. */
+  async restartService(service: Service, settings: Readonly<Record<string, string>> = {}): Promise<void> {
+    Object.assign(this.environment, settings);
     await this.stopService(service);
     await this.startService(service);
   }

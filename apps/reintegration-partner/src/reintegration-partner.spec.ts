@@ -19,7 +19,7 @@ test('every handler says who may call it', async () => {
   await assertEveryHandlerIsDeclared(ReintegrationPartnerModule.forRoot(config));
 });
 
-test('demonstration partners are loaded when told to, once, with enough for every service', async () => {
+test('demonstration partners are loaded once with enough for every service, and suspended outside a demonstration', async () => {
   const [database, vhost] = await Promise.all([testDatabase('reintegration-partner', SCHEMA), testVhost()]);
   const config = Object.assign(new ReintegrationPartnerConfig(), {
     DATABASE_URL: database.url('reintegration_partner_app'),
@@ -50,6 +50,18 @@ test('demonstration partners are loaded when told to, once, with enough for ever
       'SELECT country, count(DISTINCT code)::int AS services FROM partner_service JOIN partner_place USING (partner_place_id) GROUP BY 1 ORDER BY 1',
     );
     expect(services.rows).toEqual(['AL', 'GE', 'MD', 'NG', 'UA'].map((country) => ({ country, services: 26 })));
+
+    // Outside a demonstration they are suspended once, except where a real partner has taken over the organisation id.
+    await client.query(`UPDATE partner SET name = 'Real village', registration_number = 'R-1' WHERE organisation = 'ngo-village'`);
+    Object.assign(config, { REINTEGRATION_PARTNER_DEMONSTRATION: false });
+    for (const start of ['2028-03-02T09:00:00Z', '2028-03-03T09:00:00Z'])
+      await (await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]])).close();
+    const after = await client.query('SELECT status, updated_at::date::text AS changed FROM partner ORDER BY organisation');
+    expect(after.rows).toEqual([
+      { status: 'suspended', changed: '2028-03-02' },
+      { status: 'suspended', changed: '2028-03-02' },
+      { status: 'vetted', changed: '2028-03-01' },
+    ]);
   } finally {
     await client.end();
     await Promise.all([database.drop(), vhost.remove()]);

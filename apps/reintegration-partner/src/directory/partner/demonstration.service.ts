@@ -1,16 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { Injectable, Logger } from '@nestjs/common';
 import type { OnApplicationBootstrap } from '@nestjs/common';
-import { addDays, dayOf, SERVICE_CODES } from '@safeguard/contracts';
+import { addDays, dayOf, inventedDataIgnored, SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { Outbox } from '@safeguard/messaging';
+import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { parse } from 'yaml';
 import { dataFile } from '../../catalogue/catalogue.loader.js';
 import { ReintegrationPartnerConfig } from '../../reintegration-partner.config.js';
-import { insertPartner, insertPlaces, insertServices, listPartners, updatePartner } from './partner.queries.js';
+import { insertPartner, insertPlaces, insertServices, listPartners, lockPartner, readPartner, updatePartner } from './partner.queries.js';
 import type { PartnerFields, PartnerRow } from './partner.queries.js';
+import { wentOutOrBack } from './partner.service.js';
 
 interface DemonstrationPlace {
   readonly country: string;
@@ -30,7 +32,7 @@ interface DemonstrationPartner extends PartnerFields {
 const VALID_DAYS = 3_650;
 const DECLARED_ANEW_DAYS = 30;
 
-/** Loads the invented partners of `embedded/demonstration-partners.yaml`, once, and only when told to. */
+/** Loads the invented partners of `embedded/demonstration-partners.yaml` in demonstration mode, and suspends them outside it. */
 @Injectable()
 export class DemonstrationService implements OnApplicationBootstrap {
   private readonly logger = new Logger(DemonstrationService.name);
@@ -38,21 +40,43 @@ export class DemonstrationService implements OnApplicationBootstrap {
   constructor(
     private readonly config: ReintegrationPartnerConfig,
     private readonly transactions: Transactions,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
   async onApplicationBootstrap(): Promise<void> {
-    if (!this.config.REINTEGRATION_PARTNER_DEMONSTRATION) return;
     const { partners } = parse(readFileSync(dataFile('embedded/demonstration-partners.yaml'), 'utf8')) as {
       partners: DemonstrationPartner[];
     };
+    if (!this.config.REINTEGRATION_PARTNER_DEMONSTRATION) return this.suspend(partners);
     for (const partner of partners) await this.load(partner);
     this.logger.log({ partners: partners.length }, 'demonstration partners are there');
   }
 
+  /** As with any suspended partner, confirmations stop counting at once and the approvals that depend on them are suspended. */
+  private async suspend(invented: readonly DemonstrationPartner[]): Promise<void> {
+    const organisations = await this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      const suspended: string[] = [];
+      for (const partner of invented) {
+        const before = await lockedIfInvented(tx, partner);
+        if (before === undefined || before.status === 'suspended') continue;
+        const { partnerId, organisation, version } = before;
+        await updatePartner(tx, partnerId, version, { status: 'suspended' }, at);
+        await this.outbox.add(tx, wentOutOrBack(before, { ...before, status: 'suspended' }, at));
+        const detail = { changes: changesBetween({ status: before.status }, { status: 'suspended' }), demonstration: true };
+        await recordAudit(tx, { action: 'partner.change', caller: SYSTEM, subject: partnerId, detail }, at);
+        suspended.push(organisation);
+      }
+      if (suspended.length > 0) await this.outbox.add(tx, [inventedDataIgnored('partners', at)]);
+      return suspended;
+    });
+    if (organisations.length > 0) this.logger.warn({ organisations }, 'invented partners from a demonstration are suspended');
+  }
+
   private async load({ organisation, placesEach, places, ...fields }: DemonstrationPartner): Promise<void> {
     await this.transactions.run(SYSTEM, async (tx) => {
-      const [known] = await listPartners(tx, { country: null, status: null, declaredBefore: null, organisation }, null, 1);
+      const known = await partnerOf(tx, organisation);
       const at = this.clock.now();
       if (known !== undefined) return declareAnew(tx, known, at);
       const today = dayOf(at);
@@ -86,6 +110,18 @@ export class DemonstrationService implements OnApplicationBootstrap {
       );
     });
   }
+}
+
+async function partnerOf(tx: Tx, organisation: string): Promise<PartnerRow | undefined> {
+  return (await listPartners(tx, { country: null, status: null, declaredBefore: null, organisation }, null, 1))[0];
+}
+
+/** A real partner may use the same organisation id, but has its own name and registration number. */
+async function lockedIfInvented(tx: Tx, invented: DemonstrationPartner): Promise<PartnerRow | undefined> {
+  const known = await partnerOf(tx, invented.organisation);
+  if (known === undefined || (known.name !== invented.name && known.registrationNumber !== invented.registrationNumber)) return undefined;
+  await lockPartner(tx, known.partnerId);
+  return readPartner(tx, known.partnerId);
 }
 
 /** A declaration of interests holds for a year and cannot be dated ahead; an invented partner has nobody to renew it. */

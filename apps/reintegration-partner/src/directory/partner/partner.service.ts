@@ -221,7 +221,7 @@ export class PartnerService {
 }
 
 /** Intake may have sent it a link, or hold a paper of it, in a case of which nothing here says so. */
-function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): object[] {
+export function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): object[] {
   if (mustKeepAway(before) === mustKeepAway(after)) return [];
   const byCountry = [...new Set(after.places.map(({ country }) => country))].map((country) =>
     messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !mustKeepAway(after), at: at.toISOString() }),
