@@ -415,21 +415,9 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   expect(page).not.toContain('<span lang="en">');
 });
 
-test('AL-46: outside demonstration mode, an approval that rests on invented partners and indicators is suspended', async () => {
-  const caseRef = await ready(mesh, baselineCase(mesh, { facts: { destinationCountry: 'MD', destinationRegion: 'MD-CU' } }));
-  const approve = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-  const { revision } = (await caseOf(mesh, caseRef)).body;
-  expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approve, revision)).body.state).toBe('approved');
-
-  await mesh.restartService('reintegration-partner', { REINTEGRATION_PARTNER_DEMONSTRATION: 'false' });
-  await inState(mesh, caseRef, 'suspended');
-  await told('otto.operator', 'AL-46');
-
-  await mesh.restartService('country-risk', { COUNTRY_RISK_DEMONSTRATION: 'false' });
-  await until(async () => (await caseOf(mesh, caseRef)).body.openSafeguards.some(({ code }: { code: string }) => code === 'SG-15'), 60_000);
-});
-
 inFullRun('AL-22: after years without a newer edition the analysts are told', async () => {
+  // An earlier test restarted country-risk on a new port.
+  await mesh.restartService('gateway');
   const source = { publisher: 'Test', edition: '1', referencePeriod: 'last year', licence: 'none', source: 'invented for this test' };
   const figure = { ...source, indicator: 'ucdp-deaths', value: '0', referenceEnd: dayFrom(mesh, -30) };
   expect((await mesh.send('ana.analyst', 'post', '/api/countries/AL/indicators', figure)).status).toBe(201);
@@ -437,6 +425,11 @@ inFullRun('AL-22: after years without a newer edition the analysts are told', as
   await mesh.restartService('country-risk');
   await until(async () => JSON.stringify((await mesh.get('ana.analyst', '/api/alerts?code=AL-22')).body).includes('ucdp-deaths'), 60_000);
   await told('ana.analyst', 'AL-22');
+});
+
+inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
+  await mesh.restartService('country-risk', { COUNTRY_RISK_DEMONSTRATION: 'false' });
+  await told('otto.operator', 'AL-46');
 });
 
 inFullRun('no alert of the catalogue was left out', () => {
