@@ -16,7 +16,8 @@ describe.each(SCHEMAS)('%s', (service, schema, folder) => {
     const isUnchanged = revisions.length === 1 && revisions[0]![2] === digest;
     const revision = Math.max(0, ...revisions.map(([, number]) => Number(number))) + (isUnchanged ? 0 : 1);
     const database = await testDatabase(service, schema);
-    const tables = await describeTables(database.ownerUrl).finally(() => database.drop());
+    const tables = await describeTables(database.ownerUrl);
+    await database.drop();
     const current = `${NOTICE}\n-- Revision ${revision} of those files: ${digest}\n\n${tables}\n`;
     if (process.env['UPDATE_DOCS'] === '1') writeFileSync(file, current);
     expect(readFileSync(file, 'utf8') === current ? 'up to date' : 'out of date: npm run schema').toBe('up to date');

@@ -14,7 +14,10 @@ beforeEach(async () => {
 });
 afterEach(() => server.stop());
 
-async function get(publisher: string | Publisher, { limits = {}, proxies = {}, cached = undefined } = {}) {
+async function get(
+  publisher: string | Publisher,
+  { limits = {}, proxies = {}, cached }: { limits?: object; proxies?: object; cached?: Parameters<FeedHttpClient['get']>[1] } = {},
+) {
   server.serve('feed', publisher);
   const client = new FeedHttpClient({ ...DIRECT, ...proxies }, () => NOW, { ...HTTP_LIMITS, ...limits });
   try {
@@ -31,7 +34,7 @@ const answering =
 
 test('sends both validators and reuses the cached page after a 304', async () => {
   const cached = { etag: '"v1"', lastModified: NOW.toUTCString(), body: Buffer.from('old') };
-  expect(await get(answering(304), { cached } as never)).toBe(cached);
+  expect(await get(answering(304), { cached })).toBe(cached);
   expect(server.requests[0]?.headers).toMatchObject({ 'if-none-match': '"v1"', 'if-modified-since': NOW.toUTCString() });
 });
 

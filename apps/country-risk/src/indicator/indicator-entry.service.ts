@@ -34,7 +34,7 @@ export class IndicatorEntryService {
     return this.transactions.answer(caller, async (tx) => {
       const entryId = newId();
       const changed = await this.changes.change(tx, [country], { cause: 'entry', by: caller }, () =>
-        this.write(tx, caller, entryId, [{ ...entry, country }]),
+        this.write(tx, caller, entryId, [Object.assign({ country }, entry)]),
       );
       return { entryId, changed: changed.length > 0 };
     });

@@ -8,7 +8,8 @@ import { ReviewExtensions } from './review-extensions.js';
 export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
   const { t } = useTranslation('world');
   const { data } = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId } } });
-  const values = ((data?.destination as Destination | undefined)?.dimensions ?? []).flatMap(({ indicators }) => indicators);
+  const destination: Destination | undefined = data?.destination;
+  const values = (destination?.dimensions ?? []).flatMap(({ indicators }) => indicators);
   const editions = new Map(values.filter(({ fresh }) => fresh).map((one) => [[one.publisher, one.edition, one.origin].join('\n'), one]));
   if (editions.size === 0) return null;
   return (

@@ -100,7 +100,7 @@ export function CheckField(props: Props) {
           name={check}
           label={t(`question.${check}`)}
           value={answer.choice}
-          onChange={(choice) => onChange({ ...answer, choice: choice as Answer['choice'] })}
+          onChange={(choice) => onChange({ ...answer, choice })}
         >
           <Group mt="xs" gap="xl" style={{ rowGap: 12 }}>
             {choices.map((choice) => (

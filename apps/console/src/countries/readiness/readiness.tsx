@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation, useSearch } from 'wouter';
 import { api } from '../../shared/api/client.js';
@@ -19,15 +19,11 @@ export function Screen() {
   const [recorded, setRecorded] = useState<readonly string[]>([]);
   const found = api.useQuery('get', '/api/readiness');
   const chosen = found.data?.destinations.filter(({ country }) => wanted.includes(country)) ?? [];
-  const isForm = chosen.length > 0;
-  useEffect(() => {
-    if (isForm) setRecorded([]);
-  }, [isForm]);
   const done = (countries: readonly string[]): void => {
     setRecorded(countries);
     navigate('/readiness');
   };
-  if (isForm)
+  if (chosen.length > 0)
     return (
       <Page key="form" title={t('record')}>
         <ChecksForm destinations={chosen} onDone={done} />

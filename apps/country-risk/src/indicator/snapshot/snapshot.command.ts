@@ -2,6 +2,8 @@ import 'reflect-metadata';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { dayOf } from '@safeguard/contracts';
+import { loadConfig, SystemClock } from '@safeguard/platform';
+import { IsString } from 'class-validator';
 import { parse } from 'yaml';
 import { makeSnapshot, SnapshotError } from './make-snapshot.loader.js';
 import type { SnapshotInput } from './make-snapshot.loader.js';
@@ -9,6 +11,11 @@ import { figuresOf } from './snapshot.js';
 
 /** `npm run` starts in the repository's root. This is the source tree, not the build's copy of it. */
 const EMBEDDED = 'apps/country-risk/embedded';
+
+class Invocation {
+  /** Set by npm: the folder in which the command was typed. */
+  @IsString() readonly INIT_CWD: string = '';
+}
 
 const [folder, ...rest] = process.argv.slice(2);
 if (folder === undefined || folder.startsWith('-') || rest.length > 0) {
@@ -20,7 +27,7 @@ if (folder === undefined || folder.startsWith('-') || rest.length > 0) {
 
 try {
   const inputs = parse(readFileSync(`${EMBEDDED}/snapshot-sources.yaml`, 'utf8'), { schema: 'failsafe' }) as SnapshotInput[];
-  const snapshot = await makeSnapshot(inputs, resolve(process.env['INIT_CWD'] ?? '', folder), dayOf(new Date()));
+  const snapshot = await makeSnapshot(inputs, resolve(loadConfig(Invocation).INIT_CWD, folder), dayOf(new SystemClock().now()));
   writeFileSync(`${EMBEDDED}/snapshot.json`, `${JSON.stringify(snapshot, null, 2)}\n`);
   const figures = figuresOf(snapshot);
   const countries = new Set(figures.map(({ country }) => country));

@@ -32,7 +32,9 @@ export class Collected {
     const known = this.byKey.get(key);
     if (known === undefined) {
       if (this.byKey.size >= MOST_VALUES) throw refused(next.at, 'rows', `the file holds more than ${String(MOST_VALUES)} values`);
-      this.characters += Object.values(next.provenance).join('').length;
+      this.characters += Object.values(next.provenance)
+        .filter((value) => typeof value === 'string')
+        .join('').length;
       if (this.characters > MOST_CHARACTERS)
         throw refused(next.at, 'text', `the sources of the values have more than ${String(MOST_CHARACTERS)} characters in all`);
       this.byKey.set(key, next);
