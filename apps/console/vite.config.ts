@@ -16,6 +16,9 @@ const OF_FORMS = /\/(Checkbox|InlineInput|InputsGroupFieldset|Fieldset|Textarea)
 /** Many parts of the page of a case share these, and nobody arrives at one. */
 const OF_A_CASE = /\/vocabulary\/facts\.ts|\/case\/planned-return\.ts/;
 
+/** Many screens use these, but few of those at which a user arrives. */
+const OF_LATER_SCREENS = /\/(SimpleGrid|Table)\/|\/wide-table\.tsx/;
+
 /** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
 const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|encrypted-storage)\.ts/;
 
@@ -93,7 +96,7 @@ export default defineConfig({
             },
             {
               name: 'common',
-              test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE].some((later) => later.test(id)),
+              test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE, OF_LATER_SCREENS].some((later) => later.test(id)),
               minShareCount: 12,
               priority: 2,
             },
