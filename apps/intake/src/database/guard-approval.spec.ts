@@ -392,6 +392,7 @@ describe('signatures (G-01)', () => {
       'flag_entry_second',
       'region_note_second',
       'region_note_warns_until_two_agree',
+      'edition_extension_second',
       'invitation_released_by_another',
     ];
     expect(declared.filter((guard) => !rows.some(({ name }) => name === guard))).toEqual(elsewhere);
