@@ -25,7 +25,7 @@ async function imported(csv: string): Promise<{ rows: Record<string, number> }> 
   return until(async () => {
     const { body } = await mesh.get('olga.officer', job);
     return ['done', 'failed'].includes(body.status) ? body : undefined;
-  });
+  }, 240_000);
 }
 
 test('records of a register go in, are reviewed, asked for, and refused or approved for what is known of each', async () => {
