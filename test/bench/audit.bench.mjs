@@ -175,7 +175,7 @@ async function compareActs(server, password, keys) {
 const entryText = (index) => `{"entry":${String(index + 1)},"recordedAt":"2027-03-01T09:00:00.000000Z","action":"return.decide"}`;
 
 /** The same leaves twice: as rows, made by the database, and as a tree, made here. */
-async function fill({ url, source }, keys, sizes) {
+async function fill({ url }, keys, sizes) {
   // As a restore writes them: without triggers, and two hundred thousand beside the next.
   const extra = { options: '-c session_replication_role=replica -c synchronous_commit=off' };
   const admin = await new DataSource({ type: 'postgres', url, poolSize: 4, extra }).initialize();
@@ -187,7 +187,7 @@ async function fill({ url, source }, keys, sizes) {
     const [size, root] = [frontier.size, await frontier.root()];
     const text = checkpointText({ origin: keys.origin, size, root });
     const note = writeNote(text, [signText(text, keys.verifiers[0], keys.signing)]);
-    await source.query('INSERT INTO audit_checkpoint (number, size, root, note) VALUES ($1, $2, $3, $4)', [number, size, root, note]);
+    await admin.query('INSERT INTO audit_checkpoint (number, size, root, note) VALUES ($1, $2, $3, $4)', [number, size, root, note]);
   };
   for (let from = 0, number = 1; from < leaves; from += step) {
     const to = Math.min(from + step, leaves);
