@@ -61,5 +61,5 @@ export default tseslint.config(
   },
   // Vocabularies are as long as the field's.
   { files: ['libs/contracts/src/vocabulary/*.ts'], rules: { 'max-lines': 'off', 'max-lines-per-function': 'off' } },
-  { files: ['libs/platform/**', 'libs/testing/**'], rules: { 'no-restricted-syntax': 'off' } },
+  { files: ['apps/cli/**', 'libs/platform/**', 'libs/testing/**'], rules: { 'no-restricted-syntax': 'off' } },
 );

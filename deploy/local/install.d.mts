@@ -1,4 +1,5 @@
 export const REPOSITORY: string;
+export const IS_PACKAGE: boolean;
 export function installIsCurrent(root?: string): boolean;
 export class InstallRefused extends Error {}
 export function install(root?: string): Promise<void>;

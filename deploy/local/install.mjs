@@ -9,6 +9,8 @@ import { installLockedPackages } from './build/locked-packages.mjs';
 import { runToEnd } from './runtime/processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
+/** An installed package is already built, and has no sources to build from. */
+export const IS_PACKAGE = !existsSync(join(REPOSITORY, 'apps'));
 const BUNDLE = fileURLToPath(new URL('./build/bundle.mjs', import.meta.url));
 const SOURCES = ['apps', 'libs'];
 /** What tests alone need is not built, but stays part of the tree the tests run on. */
@@ -119,17 +121,23 @@ export async function build(root = REPOSITORY) {
   }
 }
 
+/** Installs and builds whatever is out of date. Returns whether it built. */
+export async function bringUpToDate(report) {
+  if (IS_PACKAGE) return false;
+  if (!installIsCurrent()) {
+    report('Installing dependencies …');
+    await install();
+  }
+  if (buildIsCurrent()) return false;
+  report('Building …');
+  await build();
+  return true;
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   try {
-    if (!installIsCurrent()) {
-      console.log('Installing dependencies …');
-      await install();
-    }
-    if (buildIsCurrent()) console.log('dist/ is up to date.');
-    else {
-      await build();
-      console.log(`Built ${relative(process.cwd(), join(REPOSITORY, 'dist')) || 'dist'}.`);
-    }
+    const built = await bringUpToDate(console.log);
+    console.log(built ? `Built ${relative(process.cwd(), join(REPOSITORY, 'dist')) || 'dist'}.` : 'dist/ is up to date.');
   } catch (error) {
     console.error(error.message);
     process.exitCode = 1;

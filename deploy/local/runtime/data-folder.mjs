@@ -1,6 +1,7 @@
 /** The data folder and the secrets in it: made on the first start, readable by its owner alone, never replaced. */
 import { randomBytes } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { auditKeyFile, auditKeyFiles, makeAuditKey, makeAuditKeys } from './audit-keys.mjs';
 import { REPOSITORY } from '../install.mjs';
@@ -15,11 +16,23 @@ export class IgnoredSettings extends Error {}
 export class ForgottenSettings extends Error {}
 export class MovedFolder extends Error {}
 
+/**
+ * `.data` beside `node_modules`, in a clone and in a folder that installed the package. A global installation and npx's cache have no
+ * such folder, so their data goes to the user's data directory. It is never inside `node_modules`, which npm replaces.
+ */
+export function defaultDataFolder(program, env) {
+  const project = /^(.*?\/)node_modules\//.exec(program)?.[1];
+  if (project === undefined) return join(program, '.data');
+  if (existsSync(join(project, 'package.json')) && !project.includes('/_npx/')) return join(project, '.data');
+  return join(env.XDG_DATA_HOME || join(env.HOME || homedir(), '.local/share'), 'return-safeguard');
+}
+
 export function dataLayout(env = process.env) {
-  const root = env.SAFEGUARD_DATA ? resolve(env.SAFEGUARD_DATA) : join(REPOSITORY, '.data');
+  const root = env.SAFEGUARD_DATA ? resolve(env.SAFEGUARD_DATA) : defaultDataFolder(REPOSITORY, env);
   const at = (name) => join(root, name);
   return {
     root,
+    settingsFile: at('settings.env'),
     secrets: at('secrets'),
     passwordsFile: at('secrets/passwords.json'),
     personKeyFile: at('secrets/intake-person.key'),
@@ -44,7 +57,7 @@ export function makeDataFolder(layout) {
   for (const folder of [layout.secrets, layout.logs, layout.mail, layout.files]) mkdirSync(folder, { recursive: true, mode: 0o700 });
 }
 
-function readPasswords({ passwordsFile }) {
+export function readPasswords({ passwordsFile }) {
   const text = existsSync(passwordsFile) ? readFileSync(passwordsFile, 'utf8') : '{}';
   try {
     return JSON.parse(text);

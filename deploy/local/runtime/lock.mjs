@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { isOurs, pause } from './processes.mjs';
 import { createFile, replaceFile } from './atomic-file.mjs';
 
-const PROGRAM = 'deploy/local/start.mjs';
+/** How the command line of a lock holder names its program: `npm start`, the installed command, or the file behind it. */
+const PROGRAMS = ['deploy/local/start.mjs', 'return-safeguard', 'return-safeguard.mjs'];
 
 export class AlreadyRunning extends Error {
   constructor(holder) {
@@ -44,7 +45,13 @@ const textOf = (more = {}) =>
 export async function isHeld(holder) {
   if (holder === undefined || [process.pid, process.ppid].includes(holder.pid)) return false;
   if (holder.birth !== undefined && holder.birth !== birthOf(holder.pid)) return false;
-  return isOurs(holder.pid, PROGRAM);
+  return (await Promise.all(PROGRAMS.map((program) => isOurs(holder.pid, program)))).includes(true);
+}
+
+/** What the process that holds the data folder has announced, or undefined if none does. */
+export async function lockHolder(dataDir) {
+  const holder = read(join(dataDir, 'start.lock'));
+  return (await isHeld(holder)) ? holder : undefined;
 }
 
 /** Whoever was killed in its turn had it for milliseconds. */

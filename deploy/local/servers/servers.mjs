@@ -8,7 +8,7 @@ import { createVhost, evaluate, healLeaderlessQueues, startBroker } from './rabb
 import { NotFetched } from './debian-packages.mjs';
 
 export const VHOST = 'safeguard';
-const BROKER_USER = 'safeguard';
+export const BROKER_USER = 'safeguard';
 
 export class NothingToRunOn extends Error {
   constructor(cause) {

@@ -1,0 +1,45 @@
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
+import { findInstallation } from '../installation.js';
+import { runProgram } from '../run-program.js';
+import { withServers } from '../servers.js';
+
+/** A DATABASE_URL in the environment names country-risk's database. Without one, the local installation's is used. */
+async function runOnCountryRisk(file: string, args: readonly string[]): Promise<number> {
+  if (process.env['DATABASE_URL']) return runProgram(file, args);
+  return withServers(findInstallation(), async (servers) =>
+    runProgram(file, args, { DATABASE_URL: await servers.roleUrl('country_risk_app') }),
+  );
+}
+
+function rulebook(args: readonly string[]): Promise<number> {
+  const file = 'dist/apps/country-risk/src/rulebook/rulebook.command.js';
+  const namesDigest = args.some((arg) => /^[0-9a-f]{64}$/.test(arg) && !existsSync(arg));
+  return (args[0] === 'impact' && args.length > 1) || namesDigest ? runOnCountryRisk(file, args) : runProgram(file, args);
+}
+
+function reviews(args: readonly string[]): Promise<number> {
+  const file = 'dist/apps/country-risk/src/re-review/replay.command.js';
+  return args[0] === 'replay' ? runOnCountryRisk(file, args) : runProgram(file, args);
+}
+
+const audit = (args: readonly string[]): Promise<number> => runProgram('dist/libs/audit/src/verify/audit.command.js', args);
+
+/** These programs also run alone in the services' containers, so each reads its own arguments and prints its own help. */
+export function addToolCommands(program: Command): void {
+  const tools = [
+    ['rulebook', 'check, explain and compare rulebooks', rulebook],
+    ['reviews', 'recompute the stored risk reviews', reviews],
+    ['audit', 'verify, export or witness the audit logs', audit],
+  ] as const;
+  for (const [name, description, run] of tools)
+    program
+      .command(name)
+      .description(description)
+      .helpOption(false)
+      .allowUnknownOption()
+      .argument('[arguments...]')
+      .action(async (args: string[]) => {
+        process.exitCode = await run(args);
+      });
+}

@@ -1,0 +1,1 @@
+export function start(flags: { reset?: boolean; yes?: boolean }): Promise<void>;
