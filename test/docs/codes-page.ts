@@ -5,8 +5,8 @@ import { parse } from 'yaml';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
 import type { GuardCode } from '../../apps/intake/src/case/clearance/clearance.js';
 import { CONSENT_CODES } from '../../apps/intake/src/person/consent-facts.js';
-import { PROCESS_RULES } from '../../apps/intake/src/rules/process-rules.js';
-import type { TimerCode } from '../../apps/intake/src/rules/process-rules.js';
+import { PROCESS_RULES } from '../../apps/intake/src/person/rules/process-rules.js';
+import type { TimerCode } from '../../apps/intake/src/person/rules/process-rules.js';
 import { UNTRACEABLE } from '../../apps/intake/src/travel/closing/closing-reason.js';
 import { table } from './markdown.js';
 

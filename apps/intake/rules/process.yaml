@@ -2,7 +2,7 @@
 #
 # Intake's process rules. Intake validates this file at startup and logs its digest.
 # The database guards repeat the timers, the signature table and the record's retention period as literals, on purpose.
-# Change both together: src/rules/process-rules.sql.spec.ts fails when they differ.
+# Change both together: src/person/rules/process-rules.sql.spec.ts fails when they differ.
 #
 # Sources: "project policy" marks a value that no legal instrument sets. CETS is the Council of Europe anti-trafficking convention,
 # ECHR the European Convention on Human Rights, RD the EU Return Directive, ODIHR P1–P7 the OSCE/ODIHR guiding principles on return.

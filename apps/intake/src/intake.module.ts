@@ -20,7 +20,7 @@ import { outlastsErasure } from './privacy/erasure/outlasts-erasure.js';
 import { PrivacyModule } from './privacy/privacy.module.js';
 import { RegistrationModule } from './registration/registration.module.js';
 import { TracingEndService } from './registration/service-choice/tracing-end.service.js';
-import { PROCESS_RULES } from './rules/process-rules.js';
+import { PROCESS_RULES } from './person/rules/process-rules.js';
 import { TravelModule } from './travel/travel.module.js';
 import { VaultModule } from './vault/vault.module.js';
 

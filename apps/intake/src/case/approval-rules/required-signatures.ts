@@ -1,5 +1,5 @@
 import type { OverallLevel, Role } from '@safeguard/contracts';
-import { matches, PROCESS_RULES } from '../../rules/process-rules.js';
+import { matches, PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 /** What the number and rank of signatures follow from (docs/concepts/decisions.md, G-01). */
 export interface DecisionWeight {

@@ -7,7 +7,7 @@ import type { Portions } from '@safeguard/platform';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
 import { CaseStateService } from '../state/case-state.service.js';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
 import type { Among } from './due.queries.js';
 

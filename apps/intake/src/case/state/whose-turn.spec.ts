@@ -15,7 +15,7 @@ import {
   safeguards,
 } from '../../../test/standing.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { newCaseStanding } from './case-snapshot.js';
 import type { Asked, CaseSnapshot } from './case-snapshot.js';
 import { nextChangeAt } from './next-change.js';

@@ -7,7 +7,7 @@ import { nextSignature } from '../approval-rules/next-signature.js';
 import { entitledTo } from '../approval-rules/required-signatures.js';
 import { decisionWeight, pendingFirst } from '../approval-rules/signature-obstacles.js';
 import { isCore } from '../projections/risk-review/reviewed-safeguards.js';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { agreedWithAnother } from '../projections/support/partner-change.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import { openState, wasDangerReported } from './return-state.js';

@@ -1,6 +1,6 @@
 import { addDaysTo, addMonths, addWorkingDays, HOUR_MS } from '@safeguard/contracts';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
-import type { TimerCode } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
+import type { TimerCode } from '../../person/rules/process-rules.js';
 
 /** When a timer that was started at `since` is due. */
 export function dueAt(timer: TimerCode, since: Date): Date {

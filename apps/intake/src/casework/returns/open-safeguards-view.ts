@@ -2,7 +2,7 @@ import { UNDER_18, wordsIn } from '@safeguard/contracts';
 import type { Facts } from '@safeguard/contracts';
 import { nextLiftSignature } from '../../decision/lift/lift-refusals.js';
 import { isCore } from '../../case/projections/risk-review/reviewed-safeguards.js';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import { awaitsCountryData, byWeight, nextStep } from '../../case/state/whose-turn.js';

@@ -4,7 +4,7 @@ import type { FieldReading } from '../../person/field-reading.js';
 import { findingsOf, revisionFields, withAnswers } from '../../registration/task-form/findings.js';
 import type { Answers } from '../../registration/task-form/findings.js';
 import type { Values } from '../../registration/task-form/situation.js';
-import { factsOf, TASK_PARTS } from '../../rules/task-rules.js';
+import { factsOf, TASK_PARTS } from '../../person/rules/task-rules.js';
 import type { TaskFile } from './task-file.js';
 import type { TaskView } from './task.dto.js';
 

@@ -5,7 +5,7 @@ import { isInForce } from '../../person/facts/evidence-in-force.js';
 import { outcomeOf } from '../../registration/task-form/findings.js';
 import { allMatch, principalOf, subjectsOf, valuesOf } from '../../registration/task-form/situation.js';
 import type { Situation } from '../../registration/task-form/situation.js';
-import type { RecordRule } from '../../rules/task-rules.js';
+import type { RecordRule } from '../../person/rules/task-rules.js';
 
 /** Everything that the task list of a return follows from. */
 export interface TaskFile extends Situation {

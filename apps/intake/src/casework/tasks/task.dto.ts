@@ -4,7 +4,7 @@ import type { EvidenceKind, EvidenceOutcome, FactName, IssuerRole, LinkedRole } 
 import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
 import { QUESTION_TYPES } from '../../registration/task-form/questions.js';
 import type { Question } from '../../registration/task-form/questions.js';
-import type { Condition } from '../../rules/task-rules.js';
+import type { Condition } from '../../person/rules/task-rules.js';
 import { RECORD_STATES } from './task-file.js';
 import type { RecordState } from './task-file.js';
 

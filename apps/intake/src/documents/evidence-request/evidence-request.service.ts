@@ -12,7 +12,7 @@ import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { base64 } from '../../vault/identity-vault/case-seal.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { madeForNow } from '../../registration/evidence/evidence-scope.js';
-import { TASK_PARTS } from '../../rules/task-rules.js';
+import { TASK_PARTS } from '../../person/rules/task-rules.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
 import {

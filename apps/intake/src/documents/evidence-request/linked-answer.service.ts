@@ -14,7 +14,7 @@ import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import type { EvidenceInput } from '../../registration/evidence/read-evidence.js';
 import type { SealedRequest } from '../../vault/identity-vault/sealed-values.js';
 import type { Situation } from '../../registration/task-form/situation.js';
-import { TASK_PARTS } from '../../rules/task-rules.js';
+import { TASK_PARTS } from '../../person/rules/task-rules.js';
 import { NO_PATCH } from '../../registration/revision/read-patch.js';
 import { RevisionService } from '../../registration/revision/revision.service.js';
 import { isForAnotherPlan } from './plan-mismatch.js';

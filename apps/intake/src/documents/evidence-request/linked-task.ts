@@ -8,7 +8,7 @@ import { questionsOf } from '../../registration/task-form/questions.js';
 import type { Question } from '../../registration/task-form/questions.js';
 import { allMatch, valuesOf } from '../../registration/task-form/situation.js';
 import type { Situation, Values } from '../../registration/task-form/situation.js';
-import type { PartRule } from '../../rules/task-rules.js';
+import type { PartRule } from '../../person/rules/task-rules.js';
 
 /** The part of a task that a link asks its issuer to fill in. */
 export interface LinkedTask {

@@ -1,5 +1,5 @@
 import type { FactName, Facts } from '@safeguard/contracts';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../rules/process-rules.js';
 import { isAboutSame, onePerFact } from './risk-indicators.js';
 import type { Statement, StatementOnRecord } from './risk-indicators.js';
 

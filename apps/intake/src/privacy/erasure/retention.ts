@@ -1,5 +1,5 @@
 import { addMonths } from '@safeguard/contracts';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 const FILE_KEPT_MONTHS = PROCESS_RULES.retention.file.months;
 const REPORTS_KEPT_MONTHS = PROCESS_RULES.retention.healthReports.months;

@@ -1,7 +1,7 @@
 import { countryOfRegion, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, FactName, Facts, FieldProblem } from '@safeguard/contracts';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
-import type { RiskName, Risks } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
+import type { RiskName, Risks } from '../../person/rules/process-rules.js';
 import { hers } from './principal-evidence.js';
 import type { Dated, Filing, OfPersons, Paper } from './principal-evidence.js';
 

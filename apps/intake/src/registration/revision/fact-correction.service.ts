@@ -4,7 +4,7 @@ import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { historyWithout } from './current-case.queries.js';
 import { correctableEntry, isAssessedSince, isOwnRecentEntry, statedValue, withoutEntries, withValues } from './mistaken-entries.js';
 import type { FactEntry, RecordedRevision } from './mistaken-entries.js';

@@ -3,7 +3,7 @@ import type { CodedPerson, EvidenceRecord, FactName, Facts } from '@safeguard/co
 import { CONSENT_CODES, consentFacts } from '../../person/consent-facts.js';
 import { FACTS_PER_PERSON, statedFacts } from '../../person/facts/derived-facts.js';
 import { isWarning, paperFor } from '../../person/facts/risk-indicators.js';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 interface Coded {
   readonly facts: Facts;

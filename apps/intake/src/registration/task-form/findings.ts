@@ -1,6 +1,6 @@
 import { EVIDENCE_ISSUERS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceOutcome, IssuerRole } from '@safeguard/contracts';
-import type { PartRule, RecordRule } from '../../rules/task-rules.js';
+import type { PartRule, RecordRule } from '../../person/rules/task-rules.js';
 import { allMatch, anyMatches, OWN_FACTS, principalOf, subjectsOf, valuesOf } from './situation.js';
 import type { Situation, Values } from './situation.js';
 

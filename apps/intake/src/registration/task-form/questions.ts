@@ -1,7 +1,7 @@
 import { FACTS } from '@safeguard/contracts';
 import type { CodedPerson, FactDeclaration, FactName } from '@safeguard/contracts';
-import { factsOf } from '../../rules/task-rules.js';
-import type { Condition, PartRule, QuestionRule } from '../../rules/task-rules.js';
+import { factsOf } from '../../person/rules/task-rules.js';
+import type { Condition, PartRule, QuestionRule } from '../../person/rules/task-rules.js';
 import { allMatch, subjectsOf, valuesOf } from './situation.js';
 import type { Situation } from './situation.js';
 

@@ -1,7 +1,7 @@
 import { UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, Facts, TravelWindow } from '@safeguard/contracts';
 import { FACTS_PER_PERSON } from '../../person/facts/derived-facts.js';
-import type { Condition } from '../../rules/task-rules.js';
+import type { Condition } from '../../person/rules/task-rules.js';
 
 /** What decides which questions and documents of a task apply. */
 export interface Situation {

@@ -1,7 +1,7 @@
 import { addWorkingDays, instantOf, localTime, nextDay, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { DecisionWeight } from '../../case/approval-rules/required-signatures.js';
-import { matches, PROCESS_RULES } from '../../rules/process-rules.js';
+import { matches, PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 /** T-08: working days between the notification of an approval and departure. SQL counterpart: `days_to_object`. */
 export function objectionWindowWorkingDays(weight: Pick<DecisionWeight, 'level' | 'child' | 'lifted'>): number {

@@ -1,5 +1,5 @@
 import { AUTHORITY_CONDITIONS, authorityConditionsAmong } from '@safeguard/contracts';
-import { PROCESS_RULES } from '../../rules/process-rules.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 /** G-11: what is checked again inside the last 72 hours before departure. */
 export const RECHECKS = {

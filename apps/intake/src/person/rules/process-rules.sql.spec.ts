@@ -1,13 +1,26 @@
 import { addMonths, OVERALL_LEVELS } from '@safeguard/contracts';
 import { testDatabase } from '@safeguard/testing';
-import { act, addPerson, approve, becomes, Connections, givenCase, OLGA, OMAR, revise, SARA, SELIM, sign } from '../../test/case-file.js';
-import type { CaseFile, Given } from '../../test/case-file.js';
-import { departureRows } from '../../test/departure-rows.js';
-import { GUARD_TABLE } from '../case/clearance/guard-table.js';
-import { SCHEMA } from '../database/index.js';
-import { requiredSignatures } from '../case/approval-rules/required-signatures.js';
-import { objectionWindowWorkingDays } from '../travel/notified/objection-window.js';
-import { dueAt } from '../case/time/timers.js';
+import {
+  act,
+  addPerson,
+  approve,
+  becomes,
+  Connections,
+  givenCase,
+  OLGA,
+  OMAR,
+  revise,
+  SARA,
+  SELIM,
+  sign,
+} from '../../../test/case-file.js';
+import type { CaseFile, Given } from '../../../test/case-file.js';
+import { departureRows } from '../../../test/departure-rows.js';
+import { GUARD_TABLE } from '../../case/clearance/guard-table.js';
+import { SCHEMA } from '../../database/index.js';
+import { requiredSignatures } from '../../case/approval-rules/required-signatures.js';
+import { objectionWindowWorkingDays } from '../../travel/notified/objection-window.js';
+import { dueAt } from '../../case/time/timers.js';
 import { PROCESS_RULES } from './process-rules.js';
 
 // The database guards hold their own literals. Each test takes a value from process.yaml and probes the guard on both sides of it.

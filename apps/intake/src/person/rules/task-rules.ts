@@ -58,7 +58,7 @@ interface TaskRules {
 
 export const factsOf = ({ fact, facts = [] }: QuestionRule): readonly FactName[] => (fact === undefined ? facts : [fact]);
 
-const readRuleFile = (name: string): string => readFileSync(new URL(`../../rules/${name}`, import.meta.url), 'utf8');
+const readRuleFile = (name: string): string => readFileSync(new URL(`../../../rules/${name}`, import.meta.url), 'utf8');
 
 const ajv = new Ajv({ meta: false, validateSchema: false, strictRequired: false, inlineRefs: false, code: { optimize: false } });
 const hasShape = ajv.compile<TaskRules>(JSON.parse(readRuleFile('tasks.schema.json')) as object);

@@ -59,7 +59,7 @@ export const matches = (
   weight: { readonly level: OverallLevel } & Readonly<Partial<Record<CaseTrait, boolean>>>,
 ): boolean => levels.includes(weight.level) || cases.some((trait) => weight[trait] === true);
 
-const readRuleFile = (name: string): string => readFileSync(new URL(`../../rules/${name}`, import.meta.url), 'utf8');
+const readRuleFile = (name: string): string => readFileSync(new URL(`../../../rules/${name}`, import.meta.url), 'utf8');
 
 // The schema ships with the code, so checking it against the meta-schema would only slow down every start.
 const ajv = new Ajv({ meta: false, validateSchema: false, inlineRefs: false, code: { optimize: false } });
