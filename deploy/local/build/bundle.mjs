@@ -7,8 +7,11 @@ import { dirname, join, relative } from 'node:path';
 import { rolldown } from 'rolldown';
 import { DATABASES } from '../runtime/services.mjs';
 
-/** TypeORM asks Node for `pg` by a computed name, and must get the copy we use; the other is for tests and not installed in production. */
-const LEFT_TO_NODE = ['pg', '@nestjs/testing'];
+/**
+ * TypeORM asks Node for `pg` by a computed name, and must get the copy we use. The second is for tests and not installed in production.
+ * The OpenTelemetry SDK is loaded only when tracing is on; its API comes with prom-client anyway.
+ */
+const LEFT_TO_NODE = ['pg', '@nestjs/testing', /^@opentelemetry\/(?!api$)/];
 
 /**
  * These reach class-transformer and TypeORM through a `require` of their own making, which Node would answer with a second copy: a

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { currentTrace, runInTrace, traceFrom } from '@safeguard/platform';
+import { currentTrace, recordSpan, runInTrace, traceFrom } from '@safeguard/platform';
 import type { Trace } from '@safeguard/platform';
 
 interface Cause {
@@ -20,5 +20,12 @@ export function runWithCauses<T>(batch: readonly Cause[], work: () => T): T {
  * else that of the request or message being handled, else a new one.
  */
 export function traceFor(subject: string): Trace {
-  return causes.getStore()?.get(subject) ?? currentTrace() ?? traceFrom(undefined);
+  return causes.getStore()?.get(subject) ?? currentTrace() ?? scheduledTrace();
+}
+
+/** A message that no request caused. The span gives its consumers a parent. */
+function scheduledTrace(): Trace {
+  const trace = traceFrom(undefined);
+  recordSpan?.(trace, { name: 'scheduled work', kind: 'INTERNAL', durationMs: 0, hasFailed: false });
+  return trace;
 }

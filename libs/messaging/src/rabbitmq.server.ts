@@ -3,7 +3,8 @@ import { ModulesContainer } from '@nestjs/core';
 import { Server } from '@nestjs/microservices';
 import type { CustomTransportStrategy, MessageHandler } from '@nestjs/microservices';
 import { CONSUMERS, QUESTIONS } from '@safeguard/contracts';
-import { Clock, ReadinessChecks, runInTrace, traceFrom } from '@safeguard/platform';
+import { Clock, inSpans, ReadinessChecks, runInTrace, traceFrom } from '@safeguard/platform';
+import type { SpanDescription } from '@safeguard/platform';
 import { isObservable, lastValueFrom } from 'rxjs';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -138,14 +139,17 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     const context = new DeliveryContext([queue, type, batch.map(({ envelope }) => envelope.id)]);
     const received = batch.map((delivery) => delivery.received);
     const causes = batch.map(({ envelope }) => ({ subject: envelope.subject, trace: traceFrom(envelope.traceparent) }));
-    await runWithCauses(causes, () => this.invoke(type, received, context));
+    const traces = causes.map(({ trace }) => trace);
+    await inSpans(traces, spanOf(queue, type, batch.length), () => runWithCauses(causes, () => this.invoke(type, received, context)));
     // Before the messages are settled: if this fails they come again, and their effects have their marks.
     await this.deadLetters.handled(batch.flatMap(({ envelope }) => envelope.replayOf ?? []));
   }
 
   private answer(envelope: Envelope, question: object): Promise<unknown> {
-    const context = new DeliveryContext([requestsQueue(this.messaging.service), envelope.type, [envelope.id]]);
-    return runInTrace(traceFrom(envelope.traceparent), () => this.invoke(envelope.type, question, context));
+    const queue = requestsQueue(this.messaging.service);
+    const context = new DeliveryContext([queue, envelope.type, [envelope.id]]);
+    const trace = traceFrom(envelope.traceparent);
+    return inSpans([trace], spanOf(queue, envelope.type, 1), () => runInTrace(trace, () => this.invoke(envelope.type, question, context)));
   }
 
   /** Awaits whatever the handler returns, an observable included: only then is the message settled. */
@@ -171,6 +175,17 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     return handler;
   }
 }
+
+const spanOf = (queue: string, type: string, count: number): SpanDescription => ({
+  name: `process ${type}`,
+  kind: 'CONSUMER',
+  attributes: {
+    'messaging.system': 'rabbitmq',
+    'messaging.operation.type': 'process',
+    'messaging.destination.name': queue,
+    'messaging.batch.message_count': count,
+  },
+});
 
 function sameSet(what: string, actual: readonly string[], expected: readonly string[]): void {
   const missing = expected.filter((type) => !actual.includes(type));

@@ -5,6 +5,7 @@ import { ReadinessChecks } from './health/readiness-checks.js';
 import { createService } from './service.js';
 import type { ServiceOptions } from './service.js';
 import { ServiceConfig } from './service.config.js';
+import { startTracing } from './tracing/start-tracing.js';
 
 let ownsProcess = false;
 
@@ -28,8 +29,9 @@ export async function startService(service: ServiceOptions | (() => ServiceOptio
   try {
     const options = typeof service === 'function' ? service() : service;
     const config = loadConfig(ServiceConfig);
+    const stopTracing = await startTracing(options.name);
     const app = await createService(options);
-    stopOnSignal(app, config.STOP_GRACE_SECONDS * 1000);
+    stopOnSignal(app, config.STOP_GRACE_SECONDS * 1000, stopTracing);
     await app.startAllMicroservices();
     await app.listen(config.PORT ?? options.port ?? 0, config.HOST);
     new Logger('Service').log({ address: await app.getUrl() }, 'ready');
@@ -43,7 +45,7 @@ export async function startService(service: ServiceOptions | (() => ServiceOptio
  * SIGTERM or SIGINT: not ready any more, then Nest's order. `onModuleDestroy` while everything still runs, then consumers
  * and the HTTP server stop taking work and finish what is in hand, then `onApplicationShutdown` flushes outboxes and ends pools.
  */
-function stopOnSignal(app: NestFastifyApplication, graceMs: number): void {
+function stopOnSignal(app: NestFastifyApplication, graceMs: number, stopTracing: () => Promise<void>): void {
   const logger = new Logger('Service');
   let stopping = false;
   const stop = (signal: string): void => {
@@ -56,7 +58,8 @@ function stopOnSignal(app: NestFastifyApplication, graceMs: number): void {
       process.exit(1);
     }, graceMs).unref();
     app.close().then(
-      () => {
+      async () => {
+        await stopTracing();
         logger.log('stopped');
         process.exit(0);
       },

@@ -5,6 +5,8 @@ import { randomBytes } from 'node:crypto';
 export interface Trace {
   readonly traceId: string;
   readonly spanId: string;
+  /** The caller's span, if a `traceparent` named one. */
+  readonly parentSpanId?: string | undefined;
   readonly sampled: boolean;
   /** Network of whoever sent the request that is handled; a message comes from none. */
   readonly client?: string | undefined;
@@ -28,6 +30,7 @@ export function traceFrom(traceparent: unknown): Trace {
   return {
     traceId: parts?.[1] ?? randomHex(16),
     spanId: randomHex(8),
+    parentSpanId: parts?.[2],
     sampled: parts === null || (Number.parseInt(parts[3] ?? '0', 16) & 1) === 1,
   };
 }

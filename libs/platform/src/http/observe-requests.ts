@@ -1,9 +1,10 @@
 import type { IncomingMessage } from 'node:http';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { httpDuration } from '../metrics.js';
 import { problemOfStatus } from '../problem/problem-of.js';
 import { runInTrace, traceFrom } from '../trace.js';
 import type { Trace } from '../trace.js';
+import { recordSpan } from '../tracing/spans.js';
 import { clientNetwork } from './client-network.js';
 
 declare module 'fastify' {
@@ -15,6 +16,20 @@ declare module 'fastify' {
 /** Of a request without a body nothing is outstanding, though Node may not have marked it complete yet. */
 function announcesBody({ headers }: IncomingMessage): boolean {
   return headers['transfer-encoding'] !== undefined || (headers['content-length'] ?? '0') !== '0';
+}
+
+const PROBES = /^\/(health\/|metrics$)/;
+
+/** Names the route's template, never the URL, which may hold a reference, a search term or a token. */
+function recordRequest({ trace, method, routeOptions: { url: route } }: FastifyRequest, { statusCode, elapsedTime }: FastifyReply): void {
+  if (recordSpan === undefined || PROBES.test(route ?? '')) return;
+  recordSpan(trace, {
+    name: route === undefined ? method : `${method} ${route}`,
+    kind: 'SERVER',
+    attributes: { 'http.request.method': method, 'http.response.status_code': statusCode, ...(route === undefined ? {} : { 'http.route': route }) },
+    durationMs: elapsedTime,
+    hasFailed: statusCode >= 500,
+  });
 }
 
 /**
@@ -49,6 +64,7 @@ export function observeRequests(fastify: FastifyInstance, inContext: boolean): v
       { method: request.method, route: request.routeOptions.url ?? 'none', status: String(reply.statusCode) },
       reply.elapsedTime / 1000,
     );
+    recordRequest(request, reply);
     done();
   });
 }
