@@ -7,7 +7,7 @@
  * AMQP_URL            the virtual host the services use
  * INTAKE_PERSON_KEY_FILE  the key file intake will use; checked, not passed on
  */
-import { createHash } from 'node:crypto';
+import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import 'reflect-metadata';
@@ -39,6 +39,15 @@ async function withClient(connectionString, work) {
   }
 }
 
+/** What PostgreSQL stores for a password (RFC 5802, RFC 7677). It is sent instead, because the server may log the statement. */
+function scramVerifier(password) {
+  const [salt, iterations] = [randomBytes(16), 4096];
+  const salted = pbkdf2Sync(password.normalize('NFKC'), salt, iterations, 32, 'sha256');
+  const keyOf = (name) => createHmac('sha256', salted).update(name).digest();
+  const storedKey = createHash('sha256').update(keyOf('Client Key')).digest('base64');
+  return `SCRAM-SHA-256$${iterations}:${salt.toString('base64')}$${storedKey}:${keyOf('Server Key').toString('base64')}`;
+}
+
 /** No role may do more than log in; a password set anew each time is how a lost one is replaced. */
 async function ensureRoles(client, passwords) {
   for (const role of DATABASE_ROLES) {
@@ -46,7 +55,7 @@ async function ensureRoles(client, passwords) {
     if (!password) throw new Error(`No password for database role ${role}.`);
     const { rowCount } = await client.query('SELECT FROM pg_roles WHERE rolname = $1', [role]);
     const verb = rowCount === 0 ? 'CREATE' : 'ALTER';
-    await client.query(`${verb} ROLE ${role} LOGIN NOCREATEDB NOCREATEROLE PASSWORD ${client.escapeLiteral(password)}`);
+    await client.query(`${verb} ROLE ${role} LOGIN NOCREATEDB NOCREATEROLE PASSWORD ${client.escapeLiteral(scramVerifier(password))}`);
   }
 }
 
@@ -153,15 +162,22 @@ export async function provision(env) {
   await Promise.all([env.DATABASE_URL ? provisionDatabases(env) : undefined, env.AMQP_URL ? declare(env.AMQP_URL) : undefined]);
 }
 
-async function provisionDatabases(env) {
-  const passwords = JSON.parse(env.DATABASE_PASSWORDS ?? readFileSync(env.DATABASE_PASSWORDS_FILE, 'utf8'));
+const passwordsOf = (env) => JSON.parse(env.DATABASE_PASSWORDS ?? readFileSync(env.DATABASE_PASSWORDS_FILE, 'utf8'));
+
+/** Roles and databases, without tables. */
+export async function prepareDatabases(env) {
+  const passwords = passwordsOf(env);
   await withClient(env.DATABASE_URL, async (client) => {
     await client.query("SELECT pg_advisory_lock(hashtext('return-safeguard-provision'))"); // two starters at once
     await checkPersonKey(env); // first: new passwords from a wrong data folder would lock out the system that runs here
     await ensureRoles(client, passwords);
     await ensureDatabases(client, env.INTAKE_PERSON_KEY_FILE);
   });
-  await migrateAll(env.DATABASE_URL, passwords);
+}
+
+async function provisionDatabases(env) {
+  await prepareDatabases(env);
+  await migrateAll(env.DATABASE_URL, passwordsOf(env));
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

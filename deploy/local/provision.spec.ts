@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
@@ -43,7 +43,7 @@ describe('provisioning a database server', () => {
 
   beforeAll(async () => {
     if (!buildIsCurrent()) await build();
-    server = await startPostgres({ dataDir: join(folder, 'postgres'), password: 'p', durable: false });
+    server = await startPostgres({ dataDir: join(folder, 'postgres'), password: 'p', durable: false, settings: { log_statement: 'ddl' } });
     await query(server.url, "CREATE ROLE deployer LOGIN CREATEDB CREATEROLE PASSWORD 'p'");
     writeFileSync(keyFile, `${key}\n`);
     await provision();
@@ -66,6 +66,12 @@ describe('provisioning a database server', () => {
         "SELECT datname, datdba::regrole::text, datacl::text FROM pg_database WHERE datname LIKE 'safeguard%' ORDER BY 1",
       ),
     ).toEqual(before);
+  });
+
+  test('a server that logs every role change never sees a password', () => {
+    const log = readFileSync(join(server.dataDir, 'server.log'), 'utf8');
+    expect(log).toContain('CREATE ROLE intake_owner');
+    expect(Object.values(passwords).filter((password) => log.includes(password))).toEqual([]);
   });
 
   test('data of a temporary folder lies in it, as root too, and goes with it', () => {
