@@ -1,6 +1,5 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import type { Residual } from '@safeguard/contracts';
-import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
 import { SharedClient } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
@@ -78,7 +77,7 @@ export class Connections {
   ): Promise<pg.Client> {
     const { superUrl, ownerUrl } = this.database;
     const connectionString = role === 'super' ? superUrl : role === 'owner' ? ownerUrl : this.database.url(role);
-    const client: pg.Client = new SharedClient({ connectionString, options: AS_SERVICES_CONNECT.options });
+    const client: pg.Client = new SharedClient({ connectionString, options: '-c enable_seqscan=off -c jit=off' });
     client.on('error', () => undefined);
     await client.connect();
     await client.query(

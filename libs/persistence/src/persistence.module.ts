@@ -1,16 +1,19 @@
 import { Global, Inject, Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
+import { loadConfig } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
+import { PoolConfig } from './pool.config.js';
 import { AS_SERVICES_CONNECT } from './preparing-client.js';
+import type { PreparingClient } from './preparing-client.js';
 import { sameDatabaseCheck } from './same-database.js';
 import { Transactions } from './transactions.js';
 
 export interface PersistenceOptions {
   readonly url: string;
   readonly entities: readonly EntityTarget<ObjectLiteral>[];
-  /** Connections kept; eight carry everything two cores can do (measured), more only queue in the database. */
+  /** For a pool that needs fewer connections than `DATABASE_POOL_SIZE`. */
   readonly poolSize?: number;
   /** A service with several database roles has one module for each, by name. */
   readonly name?: string;
@@ -37,6 +40,7 @@ const OTHERS_KEPT_MS = 300_000;
 export class PersistenceModule {
   static forRoot(options: PersistenceOptions): DynamicModule {
     const { name } = options;
+    const checkCopy = options.takesAnyCopy === true ? undefined : sameDatabaseCheck();
     return {
       module: PersistenceModule,
       global: true,
@@ -52,11 +56,14 @@ export class PersistenceModule {
           logging: false,
           retryAttempts: 20,
           retryDelay: 1_000,
-          poolSize: options.poolSize ?? 8,
+          poolSize: Math.min(options.poolSize ?? Infinity, loadConfig(PoolConfig).DATABASE_POOL_SIZE),
           applicationName: name ?? 'return-safeguard',
           extra: {
             ...AS_SERVICES_CONNECT,
-            ...(options.takesAnyCopy === true ? {} : { onConnect: sameDatabaseCheck() }),
+            onConnect: async (client: PreparingClient) => {
+              await client.configure();
+              await checkCopy?.(client);
+            },
             statement_timeout: MAX_STATEMENT_MS,
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,

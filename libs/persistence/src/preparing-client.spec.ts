@@ -2,9 +2,11 @@ import { testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { Test } from '@nestjs/testing';
 import { DataSource } from 'typeorm';
+import { SYSTEM } from './access-context.js';
 import { migrate } from './migrations.js';
 import { PersistenceModule } from './persistence.module.js';
-import { AS_SERVICES_CONNECT } from './preparing-client.js';
+import { AS_SERVICES_CONNECT, queryWholeTables } from './preparing-client.js';
+import { Transactions } from './transactions.js';
 
 let database: TestDatabase;
 let dataSource: DataSource;
@@ -68,4 +70,27 @@ test('services and migrations count and write days in UTC and ISO 8601, even whe
   await service.destroy();
   const inUtc = [{ day: '2026-03-08', next: new Date('2026-03-09T01:00Z') }];
   expect(read).toEqual([inUtc, inUtc]);
+});
+
+test('table scans are off again after a statement that was allowed them', async () => {
+  const shown = await new Transactions(dataSource).run(SYSTEM, async (tx) => [
+    await queryWholeTables(tx, 'SHOW enable_seqscan', []),
+    await tx.query('SHOW enable_seqscan'),
+  ]);
+  expect(shown).toEqual([[{ enable_seqscan: 'on' }], [{ enable_seqscan: 'off' }]]);
+});
+
+test('DATABASE_POOL_SIZE limits the connections of a pool, and an unusable size is named', async () => {
+  const persistence = () => PersistenceModule.forRoot({ url: database.ownerUrl, entities: [] });
+  try {
+    process.env['DATABASE_POOL_SIZE'] = '1';
+    expect(persistence).toThrow('DATABASE_POOL_SIZE');
+    process.env['DATABASE_POOL_SIZE'] = '5';
+    const module = await Test.createTestingModule({ imports: [persistence()] }).compile();
+    const backends = await Promise.all(Array.from({ length: 12 }, () => module.get(DataSource).query('SELECT pg_backend_pid() AS pid')));
+    await module.close();
+    expect(new Set(backends.map(([{ pid }]) => pid)).size).toBe(5);
+  } finally {
+    delete process.env['DATABASE_POOL_SIZE'];
+  }
 });

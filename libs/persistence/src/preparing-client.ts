@@ -6,11 +6,31 @@ import { WatchedClient } from './watched-client.js';
 const MOST_STATEMENTS = 500;
 
 /**
+ * How services plan (ADR 0016). A plan made while a table was small is kept for long: it must not read the whole table when it has
+ * grown. To the just-in-time compiler such a plan looks so dear (PostgreSQL up to 17) that it compiles for half a minute what runs in
+ * milliseconds.
+ */
+const PLANNER = { enable_seqscan: 'off', jit: 'off' };
+const TIMEOUTS = ['statement_timeout', 'idle_in_transaction_session_timeout', 'lock_timeout'];
+
+/**
  * A connection that prepares every statement with parameters once and then only executes it. Reading and planning a set-wise
  * statement of a dozen parts took the database longer than running it.
  */
 export class PreparingClient extends WatchedClient {
   private readonly names = new Map<string, string>();
+
+  /** PgBouncer refuses timeouts and planner settings as startup parameters, so `configure` sets them. */
+  override getStartupConf(): Record<string, string> {
+    return Object.fromEntries(Object.entries(super.getStartupConf()).filter(([name]) => !TIMEOUTS.includes(name)));
+  }
+
+  /** Call it once after connecting. */
+  async configure(): Promise<void> {
+    const timeouts = Object.entries(super.getStartupConf()).filter(([name]) => TIMEOUTS.includes(name));
+    const settings = [...timeouts, ...Object.entries(PLANNER)];
+    await this.query(settings.map(([name, value]) => `SET ${name} = ${this.escapeLiteral(value)}`).join('; '));
+  }
 
   override query(...args: unknown[]): never {
     const [text, values, ...rest] = args;
@@ -30,12 +50,8 @@ export class PreparingClient extends WatchedClient {
   }
 }
 
-/**
- * For a pool of `pg`: how services connect, and plan (ADR 0016). A plan made while a table was small is kept for long: it must not
- * read the whole table when it has grown. To the just-in-time compiler such a plan looks so dear (PostgreSQL up to 17) that it
- * compiles for half a minute what runs in milliseconds.
- */
-export const AS_SERVICES_CONNECT = { Client: PreparingClient, options: '-c enable_seqscan=off -c jit=off' } as const;
+/** For a pool of `pg`: how services connect. */
+export const AS_SERVICES_CONNECT = { Client: PreparingClient, onConnect: (client: PreparingClient) => client.configure() } as const;
 
 /**
  * For a statement that counts over whole tables. Up to version 17 PostgreSQL adds so much to a scan that it was told to avoid that all
@@ -44,6 +60,6 @@ export const AS_SERVICES_CONNECT = { Client: PreparingClient, options: '-c enabl
 export async function queryWholeTables<T>(tx: Tx, statement: string, values: readonly unknown[]): Promise<T> {
   await tx.query('SET LOCAL enable_seqscan = on');
   const result = await tx.query<T>(statement, [...values]);
-  await tx.query('SET LOCAL enable_seqscan TO DEFAULT');
+  await tx.query('SET LOCAL enable_seqscan = off');
   return result;
 }
