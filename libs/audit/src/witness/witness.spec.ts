@@ -112,7 +112,7 @@ test('a past that was rewritten with the log’s own key is not signed, and its 
   };
   const offer = async (old: number, note: string) => (await witness.add(writeSubmission({ old, path: [], note }), new Date())).status;
   expect(await offer(708, rewritten(800))).toBe(422);
-  expect(await offer(708, rewritten(708))).toBe(409);
+  expect(await offer(708, rewritten(708))).toBe(422);
   expect(await offer(900, rewritten(800))).toBe(400);
   expect(await witness.add(writeSubmission({ old: 0, path: [], note: rewritten(800) }), new Date())).toEqual({
     status: 409,

@@ -81,9 +81,7 @@ export class Witness {
       await this.keep(name, note);
       this.onKept(name);
     }
-    return isFork
-      ? refusal(409, 'The log had another root at this size.')
-      : refusal(422, 'The proof does not show that the log only grew.');
+    return refusal(422, isFork ? 'The log had another root at this size.' : 'The proof does not show that the log only grew.');
   }
 
   /** A log that was cut back, or an old checkpoint that anybody sent again: so one file for each log, and once an hour. */

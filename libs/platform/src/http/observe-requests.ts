@@ -26,7 +26,11 @@ function recordRequest({ trace, method, routeOptions: { url: route } }: FastifyR
   recordSpan(trace, {
     name: route === undefined ? method : `${method} ${route}`,
     kind: 'SERVER',
-    attributes: { 'http.request.method': method, 'http.response.status_code': statusCode, ...(route === undefined ? {} : { 'http.route': route }) },
+    attributes: {
+      'http.request.method': method,
+      'http.response.status_code': statusCode,
+      ...(route === undefined ? {} : { 'http.route': route }),
+    },
     durationMs: elapsedTime,
     hasFailed: statusCode >= 500,
   });
