@@ -124,7 +124,7 @@ const PARTS = {
 // A neighbour keeps no audit log, but the library asks once a minute whether something waits for it.
 const NEIGHBOUR_SCHEMA = testSchema(
   `CREATE TABLE audit_pending (audit_entry_id bigint);
-   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`,
+   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, sent_message, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`,
   MESSAGING_SQL,
 );
 

@@ -31,6 +31,7 @@ import { Undo } from './shutdown.mjs';
 
 /** npm hands on the signal that the terminal has sent to both of us: what follows this soon is the same Ctrl-C. */
 const ECHO_MS = 1_000;
+const BROKER_ADMINISTRATION = new URL('../../../dist/libs/messaging/src/broker-administration.js', import.meta.url).href;
 
 class UserError extends Error {}
 
@@ -50,7 +51,7 @@ async function reset(layout, options, goOn) {
   await endLeftoverBroker(layout.rabbitmq);
   goOn();
   if (options.databaseUrl) await (await import('../provision.mjs')).dropDatabases(options.databaseUrl);
-  if (options.amqpUrl) await (await import('../servers/clear-queues.mjs')).clearQueues(options.amqpUrl);
+  if (options.amqpUrl) await (await import(BROKER_ADMINISTRATION)).clearQueues(options.amqpUrl);
   clearDataFolder(layout);
   makeDataFolder(layout);
   say('  All data is deleted.');

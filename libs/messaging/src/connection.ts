@@ -2,6 +2,7 @@ import type { Duplex } from 'node:stream';
 import { Logger } from '@nestjs/common';
 import { connect } from 'amqplib';
 import type { Channel, ChannelModel, RecoveringChannelModel } from 'amqplib';
+import { brokerNodes } from './broker-nodes.js';
 import { LAST_WORD_MS, within } from './within.js';
 
 /** What lives on a connection and is opened again with it. */
@@ -10,16 +11,10 @@ export interface Kept {
   close(): Promise<void>;
 }
 
+/** A heartbeat finds a peer that has gone without closing the connection. */
 const HEARTBEAT_SECONDS = 15;
 /** How long a stop waits for what is being declared. */
 const SET_UP_WITHIN_MS = 10_000;
-
-/** noDelay always: without it every hop can wait 40 ms. A heartbeat finds a peer that is gone without a word. */
-function withHeartbeat(url: string): string {
-  const parsed = new URL(url);
-  if (!parsed.searchParams.has('heartbeat')) parsed.searchParams.set('heartbeat', String(HEARTBEAT_SECONDS));
-  return parsed.toString();
-}
 
 /** amqplib has no public way to it. */
 export const socketOf = ({ connection }: Channel | ChannelModel): Duplex => (connection as unknown as { stream: Duplex }).stream;
@@ -69,8 +64,12 @@ export class BrokerConnection {
     const refused = new Promise<never>((_, reject) => {
       this.refuse = reject;
     });
-    this.recovering = await connect(withHeartbeat(this.url), {
-      noDelay: true,
+    const nodes = brokerNodes(this.url);
+    // amqplib reads this object at every attempt, so changing it moves the connection to another node.
+    const target = { heartbeat: HEARTBEAT_SECONDS, ...nodes[0] };
+    let failures = 0;
+    this.recovering = await connect(target, {
+      noDelay: true, // Without it, every hop can wait 40 ms.
       keepAlive: true,
       timeout: 10_000,
       clientProperties: { connection_name: this.name },
@@ -94,6 +93,8 @@ export class BrokerConnection {
     });
     recovering.on('connect-failed', (error) => {
       this.model = undefined;
+      failures += 1;
+      Object.assign(target, nodes[failures % nodes.length]);
       if (!this.closing) this.logger.warn({ connection: this.name, err: error }, 'broker not reachable yet');
     });
     await Promise.race([recovering.waitForConnect(), refused]);

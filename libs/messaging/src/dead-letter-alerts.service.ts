@@ -20,6 +20,7 @@ import type { UntoldLetter } from './dead-letter-alerts.queries.js';
 import type { LostMatter } from './dead-letter-alert.js';
 import type { Messaging } from './messaging.options.js';
 import type { Outbox } from './outbox.js';
+import { deleteSentAbout } from './sent-message.queries.js';
 
 const AT_A_TIME = 100;
 const LOOKED_AT = 1_000;
@@ -71,9 +72,11 @@ export class DeadLetterAlerts {
     });
   }
 
-  /** The persons of these cases were erased: what nobody could deal with may hold facts of them too (docs/concepts/data-protection.md). */
+  /** The persons of these cases were erased: dead letters and sent messages may hold facts of them too (docs/concepts/data-protection.md). */
   async forget(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length > 0) await this.remove(tx, await lettersAbout(tx, caseRefs));
+    if (caseRefs.length === 0) return;
+    await deleteSentAbout(tx, caseRefs);
+    await this.remove(tx, await lettersAbout(tx, caseRefs));
   }
 
   /**

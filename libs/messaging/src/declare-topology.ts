@@ -1,5 +1,5 @@
-import { connect } from 'amqplib';
 import type { Channel } from 'amqplib';
+import { connectToAnyNode } from './broker-nodes.js';
 import { ended } from './connection.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import type { MessagingTuning } from './messaging.options.js';
@@ -18,8 +18,7 @@ export async function declareOn(channel: Channel, topology: Topology): Promise<v
 
 /** Exchanges, queues and bindings of all services, idempotent. Run before the first message, not with it (see docs of the broker). */
 export async function declareTopology(url: string, tuning: Partial<MessagingTuning> = {}): Promise<void> {
-  const connection = await connect(url, { noDelay: true });
-  connection.on('error', () => undefined); // the pending call rejects with it
+  const connection = await connectToAnyNode(url);
   try {
     const channel = await connection.createChannel();
     channel.on('error', () => undefined);

@@ -3,7 +3,8 @@ import { DAY_MS } from '@safeguard/contracts';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
-import type { MessagingTuning } from './messaging.options.js';
+import type { Messaging } from './messaging.options.js';
+import type { Resender } from './resender.js';
 import type { StalledLog } from './stalled-log.js';
 import type { StalledWork } from './stalled-work.js';
 
@@ -11,6 +12,8 @@ const STEP = 2_000;
 
 const PURGE_INBOX = `
   DELETE FROM inbox WHERE message_id = ANY(ARRAY(SELECT message_id FROM inbox WHERE handled_at < $1 ORDER BY handled_at LIMIT ${String(STEP)}))`;
+const PURGE_SENT = `
+  DELETE FROM sent_message WHERE ctid = ANY(ARRAY(SELECT ctid FROM sent_message WHERE created_at < $1 ORDER BY created_at LIMIT ${String(STEP)}))`;
 /** A letter that was sent again and never handled stays: an alert stands on it. */
 const PURGE_DEAD_LETTERS = `
   WITH old AS (SELECT dead_letter_id FROM dead_letter WHERE settled_at < $1 AND alert_key IS NULL ORDER BY settled_at LIMIT ${String(STEP)}),
@@ -29,13 +32,14 @@ export class Housekeeping {
     private readonly alerts: DeadLetterAlerts,
     private readonly log: StalledLog,
     private readonly work: StalledWork,
+    private readonly resender: Resender,
     private readonly clock: Clock,
-    private readonly tuning: Pick<MessagingTuning, 'housekeepEveryMs' | 'inboxDays' | 'deadLetterDays'>,
+    private readonly messaging: Messaging,
   ) {}
 
   start(): void {
     this.timer = setInterval(() => {
-      this.working ??= this.purge()
+      this.working ??= (this.resender.isUpToDate ? this.purge() : Promise.resolve())
         .catch((error: unknown) => {
           this.logger.warn({ err: error }, 'old marks could not be removed');
         })
@@ -45,7 +49,7 @@ export class Housekeeping {
         .finally(() => {
           this.working = undefined;
         });
-    }, this.tuning.housekeepEveryMs).unref();
+    }, this.messaging.tuning.housekeepEveryMs).unref();
   }
 
   async stop(): Promise<void> {
@@ -54,11 +58,12 @@ export class Housekeeping {
     await this.working;
   }
 
-  /** Marks and settled dead letters past their time. */
+  /** Sent messages, marks and settled dead letters past their time. */
   async purge(): Promise<void> {
     const now = this.clock.now().getTime();
-    await this.inSteps(PURGE_INBOX, new Date(now - this.tuning.inboxDays * DAY_MS));
-    await this.inSteps(PURGE_DEAD_LETTERS, new Date(now - this.tuning.deadLetterDays * DAY_MS));
+    await this.inSteps(PURGE_SENT, new Date(now - this.messaging.tuning.sentDays * DAY_MS));
+    await this.inSteps(PURGE_INBOX, new Date(now - this.messaging.tuning.inboxDays * DAY_MS));
+    await this.inSteps(PURGE_DEAD_LETTERS, new Date(now - this.messaging.tuning.deadLetterDays * DAY_MS));
   }
 
   private async inSteps(statement: string, before: Date): Promise<void> {

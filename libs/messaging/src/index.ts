@@ -1,3 +1,4 @@
+export { clearQueues, hasConsumers, requestResend } from './broker-administration.js';
 export { runWithCauses } from './cause.js';
 export { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 export { declareTopology } from './declare-topology.js';

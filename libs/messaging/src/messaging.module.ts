@@ -25,6 +25,7 @@ import { QueueDepth } from './queue-depth.service.js';
 import { queuesController } from './queues.controller.js';
 import { RabbitMqClient } from './rabbitmq.client.js';
 import { RabbitMqServer } from './rabbitmq.server.js';
+import { Resender } from './resender.js';
 import { StalledLog } from './stalled-log.js';
 import { StalledWork } from './stalled-work.js';
 import { topologyOf } from './topology.js';
@@ -92,6 +93,22 @@ function deadLetterProviders(transactions: string | undefined): Provider[] {
   ];
 }
 
+/** What keeps sent messages for a lost broker, and the tables bounded. */
+function maintenanceProviders(): Provider[] {
+  return [
+    {
+      provide: Resender,
+      inject: [BrokerConnection, TABLES, OutboxRelay, Messaging, Clock],
+      useFactory: (...needs: ConstructorParameters<typeof Resender>) => new Resender(...needs),
+    },
+    {
+      provide: Housekeeping,
+      inject: [TABLES, DeadLetterAlerts, StalledLog, StalledWork, Resender, Clock, Messaging],
+      useFactory: (...needs: ConstructorParameters<typeof Housekeeping>) => new Housekeeping(...needs),
+    },
+  ];
+}
+
 function providersOf(options: MessagingModuleOptions): Provider[] {
   const { transactions } = options;
   return [
@@ -138,12 +155,7 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
       useFactory: (modules: ModulesContainer, own: Transactions, outbox: Outbox, clock: Clock) =>
         new StalledWork(options.service, modules, own, outbox, clock),
     },
-    {
-      provide: Housekeeping,
-      inject: [TABLES, DeadLetterAlerts, StalledLog, StalledWork, Clock, Messaging],
-      useFactory: (tables: DataSource, alerts: DeadLetterAlerts, log: StalledLog, work: StalledWork, clock: Clock, { tuning }: Messaging) =>
-        new Housekeeping(tables, alerts, log, work, clock, tuning),
-    },
+    ...maintenanceProviders(),
     OtherEyes,
     Outbox,
     RabbitMqClient,

@@ -25,6 +25,10 @@ export interface MessagingTuning {
   readonly housekeepEveryMs: number;
   /** Inbox marks older than this are removed. */
   readonly inboxDays: number;
+  /** Confirmed messages are kept this long, to be sent again. Keep it below `inboxDays`, or they would be handled twice. */
+  readonly sentDays: number;
+  /** How often a service checks whether the broker has lost its data, or an operator has asked for the kept messages. */
+  readonly checkMarkerEveryMs: number;
   /** Settled dead letters are kept this long for the record. */
   readonly deadLetterDays: number;
 }
@@ -42,6 +46,8 @@ export const DEFAULT_TUNING: MessagingTuning = {
   holdMs: 300_000,
   housekeepEveryMs: 60_000,
   inboxDays: 7,
+  sentDays: 5,
+  checkMarkerEveryMs: 5_000,
   deadLetterDays: 90,
 };
 

@@ -57,15 +57,6 @@ export async function insertReplays(
   );
 }
 
-/** Without waiting for the disk: a row that a crash brings back is sent once more, and its receivers have its mark. */
-export async function deleteSent(source: DataSource, ids: readonly string[]): Promise<void> {
-  await source.query(
-    `WITH unhurried AS MATERIALIZED (SELECT set_config('synchronous_commit', 'off', true))
-     DELETE FROM outbox USING unhurried WHERE outbox_id = ANY($1::uuid[])`,
-    [ids],
-  );
-}
-
 /** An array and not `IN`, here and below: planned for an empty table, a sub-select is run again for every row, with its limit (ADR 0016). */
 export async function extendLeases(source: DataSource, ids: readonly string[], leaseMs: number): Promise<void> {
   await source.query(

@@ -3,9 +3,11 @@ import type { DataSource } from 'typeorm';
 import type { MessagingMetrics } from './messaging.metrics.js';
 import type { MessagingTuning } from './messaging.options.js';
 import type { OutboxRow } from './outbox.queries.js';
-import { deleteSent, extendLeases, postpone, takeExpired } from './outbox.queries.js';
+import { extendLeases, postpone, takeExpired } from './outbox.queries.js';
 import { pause } from './pause.js';
 import type { Outcome, Publisher } from './publisher.js';
+import { moveToSent, sentRowOf } from './sent-message.queries.js';
+import type { SentRow } from './sent-message.queries.js';
 import { LIVE_EXCHANGE } from './topology.js';
 
 /** Rows held in memory at most; what comes beyond waits in its table. */
@@ -20,8 +22,8 @@ const FEW = 16;
 const KEPT_FOR_FEW = 512;
 
 /**
- * Publishes outbox rows and deletes them after the broker's confirm. Rows just committed come straight from memory; the table
- * is swept for those whose publisher did not come that far. Whatever goes wrong here leaves a row, and a row is sent again.
+ * Publishes outbox rows and moves them to `sent_message` after the broker's confirm. Rows just committed come straight from memory; the
+ * table is swept for those whose publisher did not come that far. Whatever goes wrong here leaves a row, and a row is sent again.
  */
 export class OutboxRelay {
   private readonly logger = new Logger('OutboxRelay');
@@ -30,7 +32,7 @@ export class OutboxRelay {
   /** How many of them, in front, go ahead of the others. */
   private ahead = 0;
   /** Confirmed and not yet deleted: not to be sent again by us. */
-  private sent: string[] = [];
+  private sent: SentRow[] = [];
   private running = 0;
   /** A suspect is out, and nothing beside it. */
   private alone = false;
@@ -141,7 +143,7 @@ export class OutboxRelay {
         'messages stay in the outbox',
       );
     }
-    this.sent.push(...having('confirmed'));
+    this.sent.push(...batch.filter((_, index) => outcomes[index] === 'confirmed').map(sentRowOf));
     // A few wait for the sweep, which comes before their lease ends: one statement for all of them instead of one for each act.
     if (this.sent.length >= this.tuning.batchSize) await this.deleteConfirmed();
     // Returned or refused is a verdict on the message; lost in company may be the fault of another.
@@ -162,7 +164,7 @@ export class OutboxRelay {
     if (due.length === 0) return;
     this.sent = [];
     try {
-      await deleteSent(this.dataSource, due);
+      await moveToSent(this.dataSource, due);
     } catch (error) {
       this.sent = [...due, ...this.sent].slice(-MOST_IN_MEMORY);
       throw error;

@@ -33,7 +33,7 @@ import { exchangeOf, requestsQueue } from '../src/topology.js';
 export const TEST_SCHEMA = testSchema(
   `GRANT INSERT ON audit_entry TO PUBLIC;
    CREATE TABLE effect (case_ref uuid PRIMARY KEY, revision int NOT NULL, times int NOT NULL DEFAULT 1);
-   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, effect TO PUBLIC;`,
+   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, sent_message, inbox, dead_letter, dead_letter_act, effect TO PUBLIC;`,
   AUDIT_SQL,
   MESSAGING_SQL,
 );

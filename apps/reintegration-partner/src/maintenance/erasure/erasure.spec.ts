@@ -22,9 +22,11 @@ async function later(days = 1): Promise<void> {
   harness.clock.set(new Date(harness.clock.now().getTime() + days * 86_400_000));
   await harness.due();
 }
+/** Without sent messages: one that leaves during the erasure is kept until it expires. */
 async function tablesNaming(caseRef: string): Promise<string[]> {
   const tables = await harness.rows<{ name: string }>(
-    `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = 'public' AND column_name = 'case_ref' ORDER BY 1`,
+    `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = 'public' AND column_name = 'case_ref'
+       AND table_name <> 'sent_message' ORDER BY 1`,
   );
   const found = await Promise.all(
     tables.map(async ({ name }) => ((await harness.rows(`SELECT FROM ${name} WHERE case_ref = $1`, [caseRef])).length > 0 ? [name] : [])),

@@ -1,0 +1,1 @@
+GRANT SELECT, INSERT, DELETE ON sent_message TO country_risk_app;
