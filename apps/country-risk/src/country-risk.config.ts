@@ -25,10 +25,4 @@ export class CountryRiskConfig extends AuditLogConfig {
   @IsJSON() readonly COUNTRY_RISK_FEED_TOKENS: string = '{}';
   /** Pause between two checks for feeds that are due, in milliseconds. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(600_000) readonly COUNTRY_RISK_FEED_POLL_MS: number = 10_000;
-  /** Proxy for feeds with an https address. */
-  @IsString() readonly HTTPS_PROXY: string = '';
-  /** Proxy for feeds with an http address, and for all feeds if `HTTPS_PROXY` is not set. */
-  @IsString() readonly HTTP_PROXY: string = '';
-  /** Comma-separated hosts that feeds are fetched from without a proxy. */
-  @IsString() readonly NO_PROXY: string = '';
 }

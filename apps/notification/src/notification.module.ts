@@ -8,6 +8,7 @@ import { erasedAmong, ErasedCases, ErasedCasesConsumer, MessagingModule } from '
 import { ANSWER_SEAL, DIGEST_KEYING, keyedBy, PersistenceModule } from '@safeguard/persistence';
 import { AlertConsumer } from './alert/alert.consumer.js';
 import { AlertController } from './alert/alert.controller.js';
+import { AlertMetrics } from './alert/alert-metrics.service.js';
 import { AlertTelling } from './alert/alert-telling.service.js';
 import { AlertService } from './alert/alert.service.js';
 import { EscalationService } from './alert/escalation.service.js';
@@ -24,6 +25,7 @@ import { MailClient } from './channel/mail.client.js';
 import { SmsClient } from './channel/sms.client.js';
 import { WebhookClient } from './channel/webhook.client.js';
 import { DeliveryLog } from './delivery/delivery-log.service.js';
+import { DeliveryMetrics } from './delivery/delivery-metrics.service.js';
 import { DeliveryOverviewController } from './delivery/delivery-overview.controller.js';
 import { DeliveryService } from './delivery/delivery.service.js';
 import { DigestService } from './delivery/digest.service.js';
@@ -63,6 +65,7 @@ import { WebhookService } from './webhook/webhook.service.js';
 import { ENTITIES } from './entities.js';
 
 const ALERTING = [
+  AlertMetrics,
   AlertService,
   AlertTelling,
   ClearingService,
@@ -117,6 +120,7 @@ export class NotificationModule {
         OrganisationService,
         CalendarFeedService,
         DeliveryLog,
+        DeliveryMetrics,
         DeliveryService,
         DigestService,
         EventDeliveryService,

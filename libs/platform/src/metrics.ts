@@ -1,9 +1,17 @@
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { VERSION } from './version.js';
 
 /** The registry behind `/metrics`. Labels are closed sets: no ids, no organisations. */
 export const metrics = new Registry();
 
 collectDefaultMetrics({ register: metrics });
+
+new Gauge({
+  name: 'safeguard_build_info',
+  help: 'Always 1. The label names the version of Return Safeguard.',
+  labelNames: ['version'] as const,
+  registers: [metrics],
+}).set({ version: VERSION }, 1);
 
 export const httpDuration = new Histogram({
   name: 'http_request_duration_seconds',

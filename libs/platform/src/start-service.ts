@@ -2,6 +2,7 @@ import { Logger } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { loadConfig } from './config.js';
 import { ReadinessChecks } from './health/readiness-checks.js';
+import { useOutgoingProxy } from './outgoing/outgoing-proxy.js';
 import { createService } from './service.js';
 import type { ServiceOptions } from './service.js';
 import { ServiceConfig } from './service.config.js';
@@ -29,6 +30,7 @@ export async function startService(service: ServiceOptions | (() => ServiceOptio
   try {
     const options = typeof service === 'function' ? service() : service;
     const config = loadConfig(ServiceConfig);
+    await useOutgoingProxy();
     const stopTracing = await startTracing(options.name);
     const app = await createService(options);
     stopOnSignal(app, config.STOP_GRACE_SECONDS * 1000, stopTracing);

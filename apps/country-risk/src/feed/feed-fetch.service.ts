@@ -1,12 +1,10 @@
 import { Readable } from 'node:stream';
 import { Injectable, Logger } from '@nestjs/common';
-import type { OnApplicationShutdown } from '@nestjs/common';
 import { dayOf, MINUTE_MS, printable } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { Any } from 'typeorm';
-import { CountryRiskConfig } from '../country-risk.config.js';
 import { FetchedImportService } from '../indicator/fetched-import.service.js';
 import { ReadingService } from '../indicator/reading.service.js';
 import type { ReadEdition } from '../indicator/reading.service.js';
@@ -25,30 +23,26 @@ const RETRY_MINUTES = 30;
 
 /** Fetches the feeds that are due and imports them. */
 @Injectable()
-export class FeedFetchService implements OnApplicationShutdown {
+export class FeedFetchService {
   private readonly logger = new Logger('Feeds');
-  /** null while all feeds are off, so that an unusable proxy setting stops only an installation that needs it. */
-  private readonly http: FeedHttpClient | null;
+  private readonly http = new FeedHttpClient(() => this.clock.now());
 
   constructor(
-    config: CountryRiskConfig,
     private readonly states: FeedStateService,
     private readonly reading: ReadingService,
     private readonly imports: FetchedImportService,
     private readonly transactions: Transactions,
     private readonly clock: Clock,
-  ) {
-    this.http = states.enabled.length === 0 ? null : new FeedHttpClient(config, () => clock.now());
-  }
+  ) {}
 
   /** @returns whether a feed was due */
   async fetchNext(stopping: AbortSignal): Promise<boolean> {
-    if (this.http === null) return false;
+    if (this.states.enabled.length === 0) return false;
     const lease = await this.states.lease();
     if (lease === null) return false;
     const deadline = AbortSignal.timeout(DOWNLOAD_MINUTES * MINUTE_MS);
     try {
-      await this.fetch(this.http, lease, AbortSignal.any([stopping, deadline]));
+      await this.fetch(lease, AbortSignal.any([stopping, deadline]));
     } catch (error) {
       if (stopping.aborted) await this.states.release(lease, () => ({ dueAt: this.clock.now() }));
       else if (deadline.aborted)
@@ -58,14 +52,10 @@ export class FeedFetchService implements OnApplicationShutdown {
     return true;
   }
 
-  async onApplicationShutdown(): Promise<void> {
-    await this.http?.close();
-  }
-
-  private async fetch(http: FeedHttpClient, lease: Lease, signal: AbortSignal): Promise<void> {
+  private async fetch(lease: Lease, signal: AbortSignal): Promise<void> {
     const { source, rule } = lease.feed;
     const cached = await this.cachedPages(source.source);
-    const download = await new FeedDownload(http, cached, signal).run(lease.feed, dayOf(this.clock.now()));
+    const download = await new FeedDownload(this.http, cached, signal).run(lease.feed, dayOf(this.clock.now()));
     const read = await this.read(lease.feed, download);
     await this.states.release(lease, async (tx, state) => {
       const waitingImportId = await this.imports.take(tx, source.source, read, state.waitingImportId);

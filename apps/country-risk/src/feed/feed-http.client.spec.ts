@@ -1,13 +1,9 @@
-import { createServer } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { FeedServer } from '../../test/feed-server.js';
 import type { Publisher } from '../../test/feed-server.js';
 import { FeedHttpClient, HTTP_LIMITS } from './feed-http.client.js';
 
 const NOW = new Date('2027-01-03T09:00:00Z');
-const DIRECT = { HTTPS_PROXY: '', HTTP_PROXY: '', NO_PROXY: '' };
 let server: FeedServer;
 beforeEach(async () => {
   server = await FeedServer.start();
@@ -16,15 +12,11 @@ afterEach(() => server.stop());
 
 async function get(
   publisher: string | Publisher,
-  { limits = {}, proxies = {}, cached }: { limits?: object; proxies?: object; cached?: Parameters<FeedHttpClient['get']>[1] } = {},
+  { limits = {}, cached }: { limits?: object; cached?: Parameters<FeedHttpClient['get']>[1] } = {},
 ) {
   server.serve('feed', publisher);
-  const client = new FeedHttpClient({ ...DIRECT, ...proxies }, () => NOW, { ...HTTP_LIMITS, ...limits });
-  try {
-    return await client.get(new URL(`${server.origin}/feed?appname=secret`), cached, new AbortController().signal);
-  } finally {
-    await client.close();
-  }
+  const client = new FeedHttpClient(() => NOW, { ...HTTP_LIMITS, ...limits });
+  return client.get(new URL(`${server.origin}/feed?appname=secret`), cached, new AbortController().signal);
 }
 const answering =
   (status: number, headers = {}, body: string | Buffer = ''): Publisher =>
@@ -80,29 +72,4 @@ test('follows a redirect within the origin only', async () => {
   } finally {
     await other.stop();
   }
-});
-
-test('uses the proxy unless NO_PROXY names the host', async () => {
-  const tunnels: string[] = [];
-  const proxy = createServer().on('connect', (request, client) => {
-    tunnels.push(request.url ?? '');
-    const upstream = connect(Number(new URL(server.origin).port), '127.0.0.1', () => {
-      client.write('HTTP/1.1 200 Connection Established\r\n\r\n');
-      client.pipe(upstream).pipe(client);
-    });
-    for (const socket of [client, upstream]) socket.on('error', () => undefined).on('close', () => [client.destroy(), upstream.destroy()]);
-  });
-  await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
-  try {
-    const HTTP_PROXY = `http://127.0.0.1:${String((proxy.address() as AddressInfo).port)}`;
-    expect(String((await get('news', { proxies: { HTTP_PROXY } }))?.body)).toBe('news');
-    expect(String((await get('news', { proxies: { HTTP_PROXY, NO_PROXY: '127.0.0.1' } }))?.body)).toBe('news');
-    expect(tunnels).toEqual([new URL(server.origin).host]);
-  } finally {
-    proxy.close();
-  }
-});
-
-test('names the setting when a proxy is not an address', () => {
-  expect(() => new FeedHttpClient({ ...DIRECT, HTTPS_PROXY: '127.0.0.1:3128' }, () => NOW)).toThrow('HTTPS_PROXY');
 });

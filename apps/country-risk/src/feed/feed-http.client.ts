@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DAY_MS } from '@safeguard/contracts';
-import { EnvHttpProxyAgent, fetch } from 'undici';
-import type { Dispatcher, Response } from 'undici';
+import { retryAfterMs } from '@safeguard/platform';
+import { fetch } from 'undici';
+import type { Response } from 'undici';
 import { FeedFailure } from './feed-failure.js';
 
 export interface Validators {
@@ -10,12 +11,6 @@ export interface Validators {
 }
 export interface Page extends Validators {
   readonly body: Buffer;
-}
-
-export interface ProxySettings {
-  readonly HTTPS_PROXY: string;
-  readonly HTTP_PROXY: string;
-  readonly NO_PROXY: string;
 }
 
 export interface HttpLimits {
@@ -34,13 +29,6 @@ const REDIRECTS = [301, 302, 303, 307, 308];
 const LONGEST_WAIT_MS = 10_000;
 const LONGEST_RETRY_AFTER_MS = 7 * DAY_MS;
 
-/** `Retry-After` holds seconds or an HTTP date. */
-function retryAfterMs(header: string | null, now: Date): number | null {
-  if (header === null) return null;
-  const wait = /^\d+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - now.getTime();
-  return Number.isNaN(wait) ? null : Math.min(Math.max(wait, 0), LONGEST_RETRY_AFTER_MS);
-}
-
 /** The query may hold a token, and the response decides about approvals: neither goes to, or comes from, another origin. */
 function redirectTarget(from: URL, location: string): URL {
   const target = URL.canParse(location, from.href) ? new URL(location, from) : null;
@@ -54,23 +42,12 @@ function codeOf(error: unknown): string {
   return typeof code === 'string' ? code : codeOf(cause);
 }
 
-function proxyAgent({ HTTPS_PROXY, HTTP_PROXY, NO_PROXY }: ProxySettings): Dispatcher {
-  if ([HTTPS_PROXY, HTTP_PROXY].some((proxy) => proxy !== '' && !(/^https?:\/\//i.test(proxy) && URL.canParse(proxy))))
-    throw new Error('HTTPS_PROXY and HTTP_PROXY must be addresses such as http://proxy.example:3128.');
-  return new EnvHttpProxyAgent({ httpsProxy: HTTPS_PROXY, httpProxy: HTTP_PROXY, noProxy: NO_PROXY });
-}
-
 /** Bounded, conditional GET requests to publishers. */
 export class FeedHttpClient {
-  private readonly dispatcher: Dispatcher;
-
   constructor(
-    proxies: ProxySettings,
     private readonly now: () => Date,
     private readonly limits: HttpLimits = HTTP_LIMITS,
-  ) {
-    this.dispatcher = proxyAgent(proxies);
-  }
+  ) {}
 
   /** @returns `cached` itself if the page has not changed, and null if the page does not exist */
   async get(url: URL, cached: Page | undefined, signal: AbortSignal): Promise<Page | null> {
@@ -84,16 +61,12 @@ export class FeedHttpClient {
         target = redirectTarget(target, headers.get('location') ?? '');
         continue;
       }
-      const wait = retryAfterMs(headers.get('retry-after'), this.now());
+      const wait = retryAfterMs(headers.get('retry-after'), this.now(), LONGEST_RETRY_AFTER_MS);
       if (wait === null || wait > LONGEST_WAIT_MS)
         throw new FeedFailure('failed', `${url.host} answered with HTTP status ${String(status)}.`, wait ?? 0);
       await sleep(wait, undefined, { signal });
     }
     throw new FeedFailure('failed', `${url.host} keeps redirecting or asking to retry.`);
-  }
-
-  close(): Promise<void> {
-    return this.dispatcher.destroy();
   }
 
   private async request(
@@ -108,7 +81,7 @@ export class FeedHttpClient {
     };
     const timeout = AbortSignal.timeout(this.limits.requestMs);
     try {
-      const options = { headers, dispatcher: this.dispatcher, redirect: 'manual', signal: AbortSignal.any([signal, timeout]) } as const;
+      const options = { headers, redirect: 'manual', signal: AbortSignal.any([signal, timeout]) } as const;
       const response = await fetch(url, options);
       return { status: response.status, headers: response.headers, body: await this.bodyOf(response, url) };
     } catch (error) {

@@ -1,5 +1,6 @@
 import { COUNTRIES } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
+import { metrics } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { FeedServer, gdacsFeed } from '../../test/feed-server.js';
 import type { GdacsEvent, Publisher } from '../../test/feed-server.js';
@@ -306,6 +307,15 @@ describe('the schedule', () => {
   test('two workers fetch a feed once when it is due', async () => {
     await fetched('gdacs', gdacsFeed(now()));
     expect([await requestsAfter(14), await requestsAfter(1)]).toEqual([0, 1]);
+  });
+
+  test('the metrics give the time since the last successful fetch, and the interval', async () => {
+    await fetched('gdacs', gdacsFeed(now()));
+    await fetched('gdacs', (_, response) => void response.writeHead(500).end());
+    expect((await metrics.metrics()).split('\n')).toEqual(
+      expect.arrayContaining(['country_feed_age_seconds{source="gdacs"} 60', 'country_feed_interval_seconds{source="gdacs"} 900']),
+    );
+    await fetched('gdacs', gdacsFeed(now()));
   });
 
   test('another replica takes over when a lease runs out, and the late one writes nothing', async () => {

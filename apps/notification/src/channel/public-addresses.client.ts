@@ -1,7 +1,10 @@
 import { Resolver } from 'node:dns/promises';
 import { BlockList, isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
-import { Agent, buildConnector } from 'undici';
+import { proxyingAgent, proxySettings } from '@safeguard/platform';
+import type { TunnelTarget } from '@safeguard/platform';
+import { buildConnector, EnvHttpProxyAgent, Pool } from 'undici';
+import type { Dispatcher } from 'undici';
 import { SendFailure } from './send-failure.js';
 
 /** Everything that is not an ordinary address of the public Internet (IANA special-purpose registries, RFC 6890 and its updates). */
@@ -42,39 +45,65 @@ export function isPublicAddress(address: string): boolean {
 
 const refused = (): SendFailure => new SendFailure('not-public', { of: 'host' });
 
+/** Which addresses may be reached, and who resolves names. */
+interface AddressPolicy {
+  readonly resolver: Resolver;
+  readonly allows: (address: string) => boolean;
+}
+
+const unbracketed = (host: string): string => host.replace(/^\[|\]$/g, '');
+
 /**
  * Looks a name up at the moment of connecting and hands on only what was checked: no second answer can slip in between.
  * Not by `dns.lookup`: the whole process has two threads for that, and anybody may name a host whose name server never answers.
  */
+async function checkedAddresses(host: string, { resolver, allows }: AddressPolicy): Promise<readonly [string, ...string[]]> {
+  const answers = await Promise.allSettled(isIP(host) === 0 ? [resolver.resolve4(host), resolver.resolve6(host)] : [Promise.resolve([host])]);
+  const [first, ...others] = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+  if (first === undefined) throw new SendFailure('unknown-host', { of: 'host' });
+  if (![first, ...others].every(allows)) throw refused();
+  return [first, ...others];
+}
+
 export const publicLookup =
-  (resolver: Resolver): LookupFunction =>
+  (resolver: Resolver, allows = isPublicAddress): LookupFunction =>
   (hostname, options, callback) => {
-    void Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]).then((answers) => {
-      const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
-      const addresses = found.map((address) => ({ address, family: isIP(address) }));
-      if (addresses[0] === undefined) callback(new SendFailure('unknown-host', { of: 'host' }), '');
-      else if (!found.every(isPublicAddress)) callback(refused(), '');
-      else if (options.all === true) callback(null, addresses);
-      else callback(null, addresses[0].address, addresses[0].family);
-    });
+    checkedAddresses(hostname, { resolver, allows }).then(
+      (found) => {
+        const addresses = found.map((address) => ({ address, family: isIP(address) }));
+        if (options.all === true) callback(null, addresses);
+        else callback(null, found[0], isIP(found[0]));
+      },
+      (error: unknown) => {
+        callback(error as SendFailure, '');
+      },
+    );
+  };
+
+/** A proxy is given the checked address, never the name: it might resolve that to an internal host. TLS still verifies the name. */
+const checkedTunnel =
+  (policy: AddressPolicy): TunnelTarget =>
+  async (authority) => {
+    const portAt = authority.lastIndexOf(':');
+    const [address] = await checkedAddresses(unbracketed(authority.slice(0, portAt)), policy);
+    return `${isIP(address) === 6 ? `[${address}]` : address}${authority.slice(portAt)}`;
   };
 
 /** No bound on the connections to a host: webhooks of several people share one, and the sender bounds what each has on its way. */
 const TIMEOUTS = { headersTimeout: 15_000, bodyTimeout: 15_000, maxHeaderSize: 16_384, pipelining: 1 } as const;
 const CONNECT_MS = 5_000;
 
-/** Connects to public addresses only. A host that is an address is not looked up, so it is checked here. */
-export function publicAgent(resolver = new Resolver()): Agent {
-  const connect = buildConnector({ timeout: CONNECT_MS, lookup: publicLookup(resolver) });
-  return new Agent({
-    ...TIMEOUTS,
-    connect: (options, callback) => {
-      const host = options.hostname.replace(/^\[|\]$/g, '');
-      if (isIP(host) !== 0 && !isPublicAddress(host)) callback(refused(), null);
-      else connect(options, callback);
-    },
-  });
+/** Connects to public addresses only, directly or through the proxy. A host that is an address is not looked up, so it is checked here. */
+export function publicAgent(resolver = new Resolver(), proxy = proxySettings(), allows = isPublicAddress): Dispatcher {
+  const direct = buildConnector({ timeout: CONNECT_MS, lookup: publicLookup(resolver, allows) });
+  const connect: buildConnector.connector = (options, callback) => {
+    const host = unbracketed(options.hostname);
+    if (isIP(host) !== 0 && !allows(host)) callback(refused(), null);
+    else direct(options, callback);
+  };
+  return proxyingAgent({ EnvHttpProxyAgent, Pool }, proxy, { ...TIMEOUTS, connect }, checkedTunnel({ resolver, allows }));
 }
 
 /** For hosts that the operator named. */
-export const anyAgent = (): Agent => new Agent({ ...TIMEOUTS, connect: { timeout: CONNECT_MS } });
+export const anyAgent = (): Dispatcher =>
+  proxyingAgent({ EnvHttpProxyAgent, Pool }, proxySettings(), { ...TIMEOUTS, connect: { timeout: CONNECT_MS } });

@@ -2,12 +2,15 @@ import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { proxySettings } from '@safeguard/platform';
+import { httpProxyTo } from '@safeguard/testing';
 import { boundedPost } from './bounded-post.client.js';
 import { isPublicAddress, publicAgent, publicLookup } from './public-addresses.client.js';
 
 const ZONE: Readonly<Record<string, readonly string[]>> = {
   outer: ['93.184.216.34'],
   inner: ['127.0.0.1'],
+  allowed: ['127.0.0.2'],
   both: ['93.184.216.34', '10.0.0.1'],
 };
 const resolver = new Resolver();
@@ -96,5 +99,27 @@ test('no connection is made to an inner address, by name or by number', async ()
   }
   expect(reached).toBe(0);
   await dispatcher.destroy();
+  await new Promise((resolve) => server.close(resolve));
+});
+
+test('a proxy is asked only for an address that was checked, never for a name', async () => {
+  const hosts: unknown[] = [];
+  const server = createServer(({ headers }, response) => {
+    hosts.push(headers.host);
+    response.end();
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as AddressInfo;
+  const proxy = await httpProxyTo(port);
+  // One loopback address stands in for the public Internet.
+  const dispatcher = publicAgent(resolver, proxySettings({ HTTP_PROXY: proxy.url }), (address) => address === '127.0.0.2');
+  const post = (host: string) => boundedPost({ url: `http://${host}:${String(port)}/`, headers: {}, body: '', dispatcher });
+  for (const host of ['inner.example', '127.0.0.1', '127.0.0.3', '[::ffff:127.0.0.1]'])
+    await expect(post(host)).rejects.toMatchObject({ failure: 'not-public' });
+  await expect(post('none.example')).rejects.toMatchObject({ failure: 'unknown-host' });
+  await post('allowed.example');
+  expect([proxy.tunnels, hosts]).toEqual([[`127.0.0.2:${String(port)}`], [`allowed.example:${String(port)}`]]);
+  await dispatcher.destroy();
+  proxy.close();
   await new Promise((resolve) => server.close(resolve));
 });

@@ -12,6 +12,8 @@ export interface FailureMeaning {
   readonly mayTakeOthers?: boolean;
   /** Of a host: it said that it is gone for good. */
   readonly isGone?: boolean;
+  /** Of a webhook: the wait that it asked for with `Retry-After`. */
+  readonly retryAfterMs?: number;
 }
 
 /** Why something was not delivered: a `FailureReason`, or the code that came from outside; never what the other side sent. */

@@ -67,7 +67,7 @@ export class WebhookClient implements OnApplicationShutdown {
       'webhook-signature': keys.map((key) => new Webhook(key).sign(deliveryId, at, body)).join(' '),
     };
     const dispatcher = this.isNamed(new URL(address)) ? this.toNamed : this.toPublic;
-    await boundedPost({ url: address, headers, body, dispatcher });
+    await boundedPost({ url: address, headers, body, dispatcher, clock: this.clock });
   }
 
   private isNamed({ host, hostname }: URL): boolean {

@@ -29,7 +29,7 @@ export interface Attempted extends Pick<Outgoing, 'channel' | 'content' | 'creat
 /** When to try again what has just failed; null: never. */
 export function nextAttempt(
   { channel, content, attempts, unanswered, failing, createdAt }: Attempted,
-  { of, isUnanswered = false, mayTakeOthers = false }: FailureMeaning,
+  { of, isUnanswered = false, mayTakeOthers = false, retryAfterMs = 0 }: FailureMeaning,
   at: Date,
 ): Date | null {
   if (of === 'address') return null;
@@ -41,7 +41,7 @@ export function nextAttempt(
   const isProbe = isShared && of === 'host' && (failing || mayTakeOthers) && at.getTime() - createdAt.getTime() < KEPT_FOR_HOST_MS;
   if (!isProbe && attempts >= (isUrgent ? URGENT_ATTEMPTS.most : MOST_ATTEMPTS)) return null;
   const urgentWait = attempts < URGENT_ATTEMPTS.quick ? MINUTE : 15 * MINUTE;
-  return new Date(at.getTime() + Math.min(waitAfter(attempts), isUrgent ? urgentWait : Infinity));
+  return new Date(at.getTime() + Math.max(retryAfterMs, Math.min(waitAfter(attempts), isUrgent ? urgentWait : Infinity)));
 }
 
 /** Whether nobody should count any more on what has just failed, though it is tried again. */

@@ -32,7 +32,7 @@ export class Receivers {
   async failed(
     tx: Tx,
     { lane, webhookId }: { readonly lane: string; readonly webhookId: string | null },
-    { of, isGone = false, mayTakeOthers = false }: SendFailure['meaning'],
+    { of, isGone = false, mayTakeOthers = false, retryAfterMs = 0 }: SendFailure['meaning'],
     begunAt: Date,
   ): Promise<void> {
     const at = this.clock.now();
@@ -45,11 +45,8 @@ export class Receivers {
       await this.raise(tx, lane, webhookId, 'webhook-disabled', at);
       return;
     }
-    await blockReceiver(
-      tx,
-      lane,
-      new Date(at.getTime() + (of === 'host' && !mayTakeOthers ? blockMs(failing.failures, webhookId === null) : 0)),
-    );
+    const pauseMs = of === 'host' && !mayTakeOthers ? blockMs(failing.failures, webhookId === null) : 0;
+    await blockReceiver(tx, lane, new Date(at.getTime() + Math.max(pauseMs, retryAfterMs)));
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
   }
 

@@ -8,6 +8,7 @@ import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
 import { countsAgainstHost, isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
+import { abandonedTotal } from './delivery-metrics.service.js';
 import { countUnanswered, dueLanes, giveBack, markFailed, markSent, pendingAmong, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
 import { Leases } from './leases.service.js';
@@ -242,5 +243,6 @@ export class Sender implements BeforeApplicationShutdown, Sending {
       // A webhook that is gone is switched off by now: what it keeps tells nobody.
       if (meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
     });
+    if (next === null) abandonedTotal.inc({ channel: delivery.channel });
   }
 }

@@ -331,6 +331,26 @@ test('a dead receiver becomes an alert through other channels, and after days is
   expect(await service.rows(`SELECT FROM delivery WHERE channel = 'webhook' AND state = 'pending'`)).toEqual([]);
 });
 
+test.each([
+  [429, '600', 10],
+  [503, 'Mon, 01 Mar 2027 09:20:00 GMT', 20],
+  [503, '86400', 60],
+  [503, 'soon', 1],
+])('after %i with Retry-After: %s, neither that event nor a new one is sent for %i minutes', async (status, wait, minutes) => {
+  const { receiver } = await receiving('mona.monitor', { topics: ['AL-02'] });
+  receiver.behaviour = answers(status, { 'retry-after': wait });
+  await service.send(attention());
+  await service.due();
+  receiver.behaviour = takes;
+  service.clock.advance({ minutes: minutes - 1 });
+  await service.send(attention());
+  await service.due();
+  expect(receiver.received).toHaveLength(1);
+  service.clock.advance({ minutes: 1 });
+  await service.due();
+  expect(receiver.received).toHaveLength(3);
+});
+
 test('a receiver that says that it is gone is believed', async () => {
   const { receiver } = await receiving('mona.monitor');
   receiver.behaviour = answers(410);

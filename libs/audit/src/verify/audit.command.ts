@@ -2,7 +2,7 @@ import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { loadConfig, SystemClock } from '@safeguard/platform';
+import { loadConfig, SystemClock, useOutgoingProxy } from '@safeguard/platform';
 import { IsOptional, IsString } from 'class-validator';
 import { ED25519, COSIGNATURE_V1, encodeVerifierKey, parseVerifierKey, verifierKey } from '../note/verifier-key.js';
 import type { VerifierKey } from '../note/verifier-key.js';
@@ -134,6 +134,7 @@ async function run(): Promise<number> {
   };
   const work = command === undefined ? undefined : commands[command];
   if (work === undefined) throw new Error(USAGE);
+  await useOutgoingProxy();
   const source = await openSource(values, loadConfig(AuditCommandConfig).AUDIT_TOKEN);
   try {
     return await work(source);

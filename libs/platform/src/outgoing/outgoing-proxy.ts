@@ -1,0 +1,74 @@
+import type { Agent, Dispatcher, EnvHttpProxyAgent, Pool } from 'undici';
+import { ConfigError, loadConfig } from '../config.js';
+import { ProxyConfig } from './proxy.config.js';
+
+/** Passed in, so that a service that has no other use for the library loads it only behind a proxy. */
+interface Undici {
+  readonly EnvHttpProxyAgent: typeof EnvHttpProxyAgent;
+  readonly Pool: typeof Pool;
+}
+
+export interface ProxySettings {
+  readonly httpsProxy: string;
+  readonly httpProxy: string;
+  readonly noProxy: string;
+}
+
+/** Turns the `host:port` of a request into the one that the proxy is asked to connect to, or refuses by throwing. */
+export type TunnelTarget = (authority: string) => Promise<string>;
+
+const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'];
+/** A request's own deadline takes effect only once it is connected. */
+const TUNNEL_MS = 10_000;
+
+/** As in curl, a proxy without a scheme speaks HTTP. */
+function proxyUrl(name: string, value: string | undefined): string {
+  if (value === undefined) return '';
+  const url = value.includes('://') ? value : `http://${value}`;
+  if (/^https?:/i.test(url) && URL.canParse(url)) return url;
+  throw new ConfigError([`${name} must be an HTTP proxy, such as http://proxy.example:3128`]);
+}
+
+/** Both spellings of `NO_PROXY` add up: Compose and the Helm chart list the other services in the lower-case one. */
+export function proxySettings(env: NodeJS.ProcessEnv = process.env): ProxySettings {
+  const config = loadConfig(ProxyConfig, env);
+  const direct = [config.NO_PROXY, config.no_proxy].flatMap((hosts) => hosts?.split(/[,\s]+/) ?? []);
+  return {
+    httpsProxy: proxyUrl('HTTPS_PROXY', config.HTTPS_PROXY ?? config.https_proxy),
+    httpProxy: proxyUrl('HTTP_PROXY', config.HTTP_PROXY ?? config.http_proxy),
+    noProxy: direct.includes('*') ? '*' : [...LOOPBACK, ...direct].join(','),
+  };
+}
+
+/** undici reconnects at once and without end if a proxy closes the connection instead of answering. Another code fails the request. */
+function failTunnel(error: unknown): never {
+  if ((error as { readonly code?: unknown }).code !== 'UND_ERR_SOCKET') throw error;
+  throw Object.assign(new Error('the proxy closed the connection', { cause: error }), { code: 'ECONNRESET' });
+}
+
+/** A dispatcher that tunnels through the proxy where the settings say so. `options.connect` applies to direct connections only. */
+export function proxyingAgent(
+  undici: Undici,
+  settings: ProxySettings,
+  options: Agent.Options = {},
+  targetOf: TunnelTarget = (authority) => Promise.resolve(authority),
+): Dispatcher {
+  const clientFactory = (origin: URL, poolOptions: object): Dispatcher => {
+    const pool = new undici.Pool(origin, { ...poolOptions, headersTimeout: TUNNEL_MS });
+    const connect = pool.connect.bind(pool);
+    return Object.assign(pool, {
+      connect: async (request: Dispatcher.ConnectOptions & { readonly headers: Record<string, string> }) => {
+        const path = await targetOf(request.path);
+        return connect({ ...request, path, headers: { ...request.headers, host: path } }).catch(failTunnel);
+      },
+    });
+  };
+  return new undici.EnvHttpProxyAgent({ ...options, ...settings, clientFactory });
+}
+
+/** Makes `fetch` and undici's `request` follow the proxy settings in this process. */
+export async function useOutgoingProxy(settings: ProxySettings = proxySettings()): Promise<void> {
+  if (settings.httpsProxy === '' && settings.httpProxy === '') return;
+  const undici = await import('undici');
+  undici.setGlobalDispatcher(proxyingAgent(undici, settings));
+}
