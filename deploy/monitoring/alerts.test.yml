@@ -194,3 +194,110 @@ tests:
       - eval_time: 20m
         alertname: SafeguardLogLinesLost
         exp_alerts: []
+
+  - name: an overdue urgent alert counts once across replicas, and a warning does not
+    interval: 1m
+    input_series:
+      - series: 'notification_alerts_overdue{job="return-safeguard", severity="critical", instance="a"}'
+        values: 0x19 1x19 0x5
+      - series: 'notification_alerts_overdue{job="return-safeguard", severity="critical", instance="b"}'
+        values: 0x19 1x19 0x5
+      - series: 'notification_alerts_overdue{job="return-safeguard", severity="warning", instance="a"}'
+        values: 3x45
+    alert_rule_test:
+      - eval_time: 19m
+        alertname: SafeguardAlertsOverdue
+        exp_alerts: []
+      - eval_time: 36m
+        alertname: SafeguardAlertsOverdue
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: Nobody has acknowledged a high or critical alert that is overdue or escalated.
+      - eval_time: 42m
+        alertname: SafeguardAlertsOverdue
+        exp_alerts: []
+
+  - name: mail that waits raises an alert, and a webhook does not
+    interval: 1m
+    input_series:
+      - series: 'notification_undelivered_age_seconds{job="return-safeguard", channel="email"}'
+        values: 0+60x30
+      - series: 'notification_undelivered_age_seconds{job="return-safeguard", channel="webhook"}'
+        values: 0+60x30
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: SafeguardMailUndelivered
+        exp_alerts: []
+      - eval_time: 22m
+        alertname: SafeguardMailUndelivered
+        exp_alerts:
+          - exp_labels: { severity: critical, channel: email }
+            exp_annotations:
+              summary: A message on the email channel has waited for over 15 minutes.
+
+  - name: an abandoned letter raises an alert for an hour
+    interval: 1m
+    input_series:
+      - series: 'notification_abandoned_total{job="return-safeguard", channel="letter"}'
+        values: 0x4 1x80
+      - series: 'notification_abandoned_total{job="return-safeguard", channel="webhook"}'
+        values: 0+1x85
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SafeguardMailAbandoned
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: SafeguardMailAbandoned
+        exp_alerts:
+          - exp_labels: { severity: warning, channel: letter }
+            exp_annotations:
+              summary: A message on the letter channel was given up.
+      - eval_time: 70m
+        alertname: SafeguardMailAbandoned
+        exp_alerts: []
+
+  - name: each feed is measured by its own interval
+    interval: 1m
+    input_series:
+      - series: 'country_feed_age_seconds{job="return-safeguard", source="gdacs"}'
+        values: 0+60x60
+      - series: 'country_feed_interval_seconds{job="return-safeguard", source="gdacs"}'
+        values: 900x60
+      - series: 'country_feed_age_seconds{job="return-safeguard", source="wgi"}'
+        values: 0+60x60
+      - series: 'country_feed_interval_seconds{job="return-safeguard", source="wgi"}'
+        values: 86400x60
+    alert_rule_test:
+      - eval_time: 45m
+        alertname: SafeguardFeedStale
+        exp_alerts: []
+      - eval_time: 58m
+        alertname: SafeguardFeedStale
+        exp_alerts:
+          - exp_labels: { severity: warning, source: gdacs }
+            exp_annotations:
+              summary: The country feed gdacs has missed three fetches.
+
+  - name: a service that an upgrade left behind raises an alert
+    interval: 1m
+    input_series:
+      - series: 'safeguard_build_info{job="return-safeguard", component="intake", version="0.2.0"}'
+        values: 1x40
+      - series: 'safeguard_build_info{job="return-safeguard", component="gateway", version="0.2.0"}'
+        values: 1x40
+      - series: 'safeguard_build_info{job="return-safeguard", component="issuer", version="0.1.0"}'
+        values: 1x34 stale
+    alert_rule_test:
+      - eval_time: 29m
+        alertname: SafeguardVersionsDiffer
+        exp_alerts: []
+      - eval_time: 31m
+        alertname: SafeguardVersionsDiffer
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The services run different versions.
+      - eval_time: 37m
+        alertname: SafeguardVersionsDiffer
+        exp_alerts: []

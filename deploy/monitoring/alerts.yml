@@ -83,3 +83,40 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The log of {{ $labels.component }} cannot be written. The disk may be full.
+
+      - alert: SafeguardAlertsOverdue
+        expr: max(notification_alerts_overdue{job="return-safeguard", severity=~"high|critical"}) > 0
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: Nobody has acknowledged a high or critical alert that is overdue or escalated.
+
+      - alert: SafeguardMailUndelivered
+        # Webhooks belong to other organisations, whom AL-28 tells.
+        expr: max by (channel) (notification_undelivered_age_seconds{job="return-safeguard", channel!="webhook"}) > 900
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: A message on the {{ $labels.channel }} channel has waited for over 15 minutes.
+
+      - alert: SafeguardMailAbandoned
+        expr: sum by (channel) (increase(notification_abandoned_total{job="return-safeguard", channel!="webhook"}[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: A message on the {{ $labels.channel }} channel was given up.
+
+      - alert: SafeguardFeedStale
+        expr: |
+          max by (source) (country_feed_age_seconds{job="return-safeguard"})
+          > 3 * max by (source) (country_feed_interval_seconds{job="return-safeguard"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The country feed {{ $labels.source }} has missed three fetches.
+
+      - alert: SafeguardVersionsDiffer
+        expr: count(count by (version) (safeguard_build_info{job="return-safeguard"})) > 1
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: The services run different versions.
