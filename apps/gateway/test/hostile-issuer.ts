@@ -31,6 +31,9 @@ export class HostileIssuer {
   refreshToken: string | undefined;
   /** With which tokens were last asked for. */
   clientSecret: string | null = null;
+  clientAssertion: string | null = null;
+  /** The token endpoint's answer instead of tokens. */
+  refusal: { readonly error: string; readonly error_description: string } | undefined;
   private constructor(
     private readonly server: Server,
     readonly address: string,
@@ -63,6 +66,8 @@ export class HostileIssuer {
     if (url === '/jwks') return { keys: [{ ...this.jwk, kid: this.kid }] };
     if (url === '/token') {
       this.clientSecret = form.get('client_secret');
+      this.clientAssertion = form.get('client_assertion');
+      if (this.refusal !== undefined) return this.refusal;
       if (form.has('refresh_token')) {
         if (form.get('refresh_token') !== this.refreshToken) return { error: 'invalid_grant' };
         this.refreshToken += '+';

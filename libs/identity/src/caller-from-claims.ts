@@ -79,19 +79,35 @@ function personOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer,
   return roles.some((role) => WITH_FOUR_EYES.includes(role)) ? null : {};
 }
 
-/** The caller of a token whose signature holds, or null when its claims are not exactly what we agreed with issuers. */
-export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Caller | null {
+function organisationProblem(value: unknown, { claims }: OidcIssuer): string {
+  const claim = `the claim ${claims.organisation}`;
+  if (value === undefined) return `${claim} is missing; add it at the issuer, or set claims.organisation in OIDC_ISSUERS`;
+  if (typeof value !== 'string') return `${claim} must be one text, not a list or an object; make it single-valued at the issuer`;
+  return `${claim} names no organisation that this issuer may speak for; check organisations and claims.organisationNames in OIDC_ISSUERS`;
+}
+
+function rolesProblem(value: unknown, { claims }: OidcIssuer): string {
+  const claim = `the claim ${claims.roles}`;
+  if (value === undefined) return `${claim} is missing; assign the user a role at the issuer, or set claims.roles in OIDC_ISSUERS`;
+  if (!Array.isArray(value) || value.length > MAX_FOREIGN_ROLES) return `${claim} must be a list of at most ${String(MAX_FOREIGN_ROLES)} roles`;
+  return `${claim} is empty or its roles are not mapped; check the user's roles, and claims.roleNames in OIDC_ISSUERS`;
+}
+
+/** The caller of a token whose signature holds. If the claims are not as agreed: a sentence for the log, without any claim's value. */
+export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Caller | string {
   const { sub, scope, iat } = claims;
-  if (typeof sub !== 'string' || !SUBJECT.test(sub)) return null;
+  if (typeof sub !== 'string' || !SUBJECT.test(sub)) return 'the claim sub must have 1 to 200 characters, without spaces or |';
   const organisation = organisationOf(claimAt(claims, issuer.claims.organisation), issuer);
   const roles = rolesOf(claimAt(claims, issuer.claims.roles), issuer.claims.roleNames);
   const binding = bindingOf(claims);
-  if (organisation === null || roles === null || binding === null) return null;
+  if (organisation === null) return organisationProblem(claimAt(claims, issuer.claims.organisation), issuer);
+  if (roles === null) return rolesProblem(claimAt(claims, issuer.claims.roles), issuer);
+  if (binding === null) return 'the claim cnf binds the token to something other than a certificate; turn off DPoP at the issuer';
   const name = claimAt(claims, issuer.claims.name);
-  if (name !== undefined && (typeof name !== 'string' || name.length > 200)) return null;
+  if (name !== undefined && (typeof name !== 'string' || name.length > 200)) return `the claim ${issuer.claims.name} must be a text of at most 200 characters`;
   const machine = isMachine(claims);
   const person = personOf(claims, issuer, machine ? [] : roles);
-  if (person === null) return null;
+  if (person === null) return `the claim ${String(issuer.claims.person)} is missing; this user's role needs it (claims.person in OIDC_ISSUERS)`;
   return Object.freeze({
     issuer: issuer.issuer,
     userId: `${issuer.issuer}|${sub}`,

@@ -28,6 +28,8 @@ export class BrowserSignIn {
   /** File with the client's secret, or with its private key as a JWK (private_key_jwt); with neither the client is public. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly clientSecretFile?: string;
   @IsOptional() @IsString() @Length(1, 1_024) readonly clientKeyFile?: string;
+  /** For Entra ID: a PEM file with the client's certificate and its RSA private key. */
+  @IsOptional() @IsString() @Length(1, 1_024) readonly clientCertificateFile?: string;
   @IsString() @Length(6, 500) @Matches(/(^| )openid( |$)/) readonly scope: string = 'openid profile api';
   /** Claim in which id token and access token name one person alike: `oid` at Entra ID, whose `sub` differs for each application. */
   @Matches(/^(sub|oid)$/) readonly personClaim: string = 'sub';
@@ -86,8 +88,10 @@ function readIssuer(each: unknown, index: number): OidcIssuer {
     throw new ConfigError([`${name}.claims.roleNames must name the roles that an issuer of certain organisations may give`]);
   // Else an id token, which every page of the client's may see, would pass for an access token.
   if (issuer.signIn?.clientId === issuer.audience) throw new ConfigError([`${name}.audience must not be the client's own id`]);
-  if (issuer.signIn?.clientSecretFile !== undefined && issuer.signIn.clientKeyFile !== undefined)
-    throw new ConfigError([`${name}.signIn has a secret and a key; keep one`]);
+  const { clientSecretFile, clientKeyFile, clientCertificateFile } = issuer.signIn ?? {};
+  const credentials = Object.entries({ 'a secret': clientSecretFile, 'a key': clientKeyFile, 'a certificate': clientCertificateFile });
+  const given = credentials.flatMap(([kind, file]) => (file === undefined ? [] : [kind]));
+  if (given.length > 1) throw new ConfigError([`${name}.signIn has ${given.join(' and ')}; keep one`]);
   return issuer;
 }
 

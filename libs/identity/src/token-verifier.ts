@@ -11,6 +11,7 @@ import { KeySet } from './key-sets.js';
 import type { OidcIssuer } from './oidc-issuer.js';
 import { sidesOf } from './policy-sides.js';
 import { freshForSeconds } from './step-up.js';
+import { refusalOf, TOKEN_EXPIRED } from './token-refusal.js';
 
 /** Asymmetric only: with HS256 whoever reads the public key could sign. */
 const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
@@ -19,6 +20,8 @@ const MAX_TOKEN_LENGTH = 8_192;
 /** A verified token is believed without a second look for at most this long, so that a key that was withdrawn ends soon. */
 const BELIEVED_FOR_S = 300;
 const CACHED_TOKENS = 10_000;
+/** Each cause of refusal is logged once in this time, so that bad tokens cannot flood the log. */
+const LOG_EVERY_MS = 60_000;
 
 interface Verified {
   readonly caller: Caller;
@@ -31,6 +34,7 @@ export class TokenVerifier {
   private readonly logger = new Logger('Identity');
   private readonly issuers: ReadonlyMap<string, { readonly issuer: OidcIssuer; readonly keys: KeySet }>;
   private readonly verified = new LRUCache<string, Verified>(roomFor(CACHED_TOKENS));
+  private readonly refusalLoggedAt = new Map<string, number>();
   // Real time, also in tests that move the clock of the domain: whether a token is valid is no domain question.
   private readonly clock = new SystemClock();
 
@@ -59,14 +63,26 @@ export class TokenVerifier {
   }
 
   private async check(token: string): Promise<{ caller: Caller; expires: number }> {
-    if (token.length > MAX_TOKEN_LENGTH) throw invalidToken();
+    if (token.length > MAX_TOKEN_LENGTH)
+      throw this.refuse(`the token has over ${String(MAX_TOKEN_LENGTH)} characters; put fewer groups in it at the issuer`);
     const trusted = this.issuers.get(issuerOf(token));
-    if (trusted === undefined) throw invalidToken();
+    if (trusted === undefined) throw this.refuse('the token is not a JWT, or its claim iss is not exactly an issuer in OIDC_ISSUERS');
     const payload = await this.verifySignature(token, trusted.issuer, trusted.keys);
     const caller = callerFromClaims(payload, trusted.issuer);
-    if (caller === null || payload.exp === undefined) throw invalidToken();
+    if (typeof caller === 'string') throw this.refuse(caller, trusted.issuer);
     refuseTwoSides(caller);
-    return { caller, expires: payload.exp };
+    return { caller, expires: payload.exp ?? 0 };
+  }
+
+  /** The response is the same for every cause. The log names it, and so does the problem's `cause`. */
+  private refuse(cause: string, trusted?: OidcIssuer): Problem {
+    const [issuer, now] = [trusted?.issuer, this.clock.now().getTime()];
+    const key = `${issuer ?? ''} ${cause}`;
+    if (now - (this.refusalLoggedAt.get(key) ?? 0) >= LOG_EVERY_MS) {
+      this.refusalLoggedAt.set(key, now);
+      this.logger[cause === TOKEN_EXPIRED ? 'log' : 'warn']({ issuer, cause }, 'a token was refused');
+    }
+    return Object.assign(invalidToken(), { cause: new Error(cause) });
   }
 
   private async verifySignature(token: string, issuer: OidcIssuer, keys: KeySet): Promise<JWTPayload> {
@@ -80,7 +96,7 @@ export class TokenVerifier {
       });
       return payload;
     } catch (error) {
-      if (isTokensFault(error)) throw invalidToken();
+      if (isTokensFault(error)) throw this.refuse(refusalOf(error, issuer), issuer);
       this.logger.warn({ err: error }, 'a token cannot be checked');
       throw new Problem('service-unavailable', 503, 'Your sign-in cannot be verified at present. Try again later.');
     }

@@ -1,5 +1,6 @@
-import { Browser, untilWaitingForLock } from '@safeguard/testing';
-import { randomUUID } from 'node:crypto';
+import { Browser, testCertificate, untilWaitingForLock } from '@safeguard/testing';
+import { jwtVerify } from 'jose';
+import { randomUUID, X509Certificate } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +9,8 @@ import { HostileIssuer } from '../../test/hostile-issuer.js';
 import type { Lie } from '../../test/hostile-issuer.js';
 import { SignInWorld } from '../../test/sign-in-world.js';
 import { Sessions } from '../session/session.service.js';
+import { clientAuthentication } from './client-authentication.client.js';
+import { SignIn } from './sign-in.service.js';
 
 const AN_HOUR_AGO = Math.floor(Date.now() / 1_000) - 3_600;
 const A_WHILE_AGO = AN_HOUR_AGO + 2_400;
@@ -17,29 +20,33 @@ describe('answers of an issuer that are not what they should be', () => {
   let hostile: HostileIssuer;
   let entra: HostileIssuer;
   const clientSecretFile = join(tmpdir(), `client-${randomUUID()}`);
+  const clientCertificateFile = `${clientSecretFile}.pem`;
+  const { cert, key } = testCertificate('gateway.test');
   let outside: pg.Pool;
 
   beforeAll(async () => {
     [hostile, entra] = await Promise.all([HostileIssuer.start(), HostileIssuer.start()]);
     await writeFile(clientSecretFile, 'first');
+    await writeFile(clientCertificateFile, `${cert}${key}`);
     const signIn = { id: 'hostile', label: 'Hostile', clientId: 'safeguard-gateway', clientSecretFile };
     const stepUp = { acrValues: ['phr'] };
     const north = { audience: 'safeguard', organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
     world = await SignInWorld.start([
       { issuer: hostile.address, ...north, signIn, stepUp },
-      { issuer: entra.address, ...north, signIn: { ...signIn, id: 'entra', personClaim: 'oid' } },
+      { issuer: entra.address, ...north, signIn: { ...signIn, id: 'entra', personClaim: 'oid', clientSecretFile: undefined, clientCertificateFile } },
     ]);
     outside = new pg.Pool({ connectionString: world.store.database.superUrl }).on('error', () => undefined);
   });
   afterAll(async () => {
     await outside.end();
     await world.stop();
-    await Promise.all([hostile.close(), entra.close(), rm(clientSecretFile)]);
+    await Promise.all([hostile.close(), entra.close(), rm(clientSecretFile), rm(clientCertificateFile)]);
   });
   beforeEach(() => {
     hostile.kid = 'own';
     hostile.away = [];
     hostile.refreshToken = undefined;
+    hostile.refusal = undefined;
     hostile.lie = {};
   });
 
@@ -81,6 +88,37 @@ describe('answers of an issuer that are not what they should be', () => {
   ])('where the subject differs for each application, as at Entra ID, two tokens that name %s', async (_, oid, ofAccess, status) => {
     entra.lie = { id: { sub: 'for-the-client', oid }, access: { sub: 'for-the-api', oid: ofAccess } };
     expect((await comeBack(new Browser(), '/auth/sign-in?issuer=entra')).status).toBe(status);
+  });
+
+  test('with a certificate, the client assertion is as Entra ID documents it', async () => {
+    entra.lie = { id: { oid: 'o-1' }, access: { oid: 'o-1' } };
+    expect((await comeBack(new Browser(), '/auth/sign-in?issuer=entra')).status).toBe(303);
+    const { publicKey, fingerprint256 } = new X509Certificate(cert);
+    const { protectedHeader, payload } = await jwtVerify(entra.clientAssertion ?? '', publicKey, { requiredClaims: ['jti', 'nbf', 'exp'] });
+    const thumbprint = Buffer.from(fingerprint256.replaceAll(':', ''), 'hex').toString('base64url');
+    expect(protectedHeader).toEqual({ alg: 'PS256', typ: 'JWT', 'x5t#S256': thumbprint });
+    expect(payload).toMatchObject({ aud: `${entra.address}/token`, iss: 'safeguard-gateway', sub: 'safeguard-gateway' });
+  });
+
+  test('a certificate without its own key is refused by the name of its setting', async () => {
+    const file = `${clientCertificateFile}.wrong`;
+    for (const content of [cert, `${testCertificate('other.test').cert}${key}`]) {
+      await writeFile(file, content);
+      await expect(clientAuthentication({ clientCertificateFile: file } as never)).rejects.toThrow('clientCertificateFile must hold');
+    }
+    await rm(file);
+  });
+
+  test('the log names the issuer’s error codes, but not its description', async () => {
+    const [signIn, warnings] = [world.gateway.get(SignIn), [] as object[]];
+    const logger = signIn['logger'];
+    Object.assign(signIn, { logger: { warn: (fields: object) => warnings.push(fields) } });
+    hostile.refusal = { error: 'invalid_client', error_description: 'AADSTS7000222: The secret has expired for Olga.' };
+    await comeBack(new Browser()).finally(() => Object.assign(signIn, { logger }));
+    expect(warnings).toMatchObject([
+      { issuer: 'hostile', issuerError: 'invalid_client AADSTS7000222' },
+      { issuer: 'hostile', reason: 'not-confirmed' },
+    ]);
   });
 
   const LIES: readonly (readonly [string, Lie])[] = [

@@ -1,10 +1,8 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import type { BrowserSignIn, OidcIssuer } from '@safeguard/identity';
 import { Problem } from '@safeguard/platform';
-import { importJWK } from 'jose';
-import type { JWK } from 'jose';
-import { readFile } from 'node:fs/promises';
 import * as oidc from 'openid-client';
+import { clientAuthentication } from './client-authentication.client.js';
 
 const TIMEOUT_S = 5;
 
@@ -18,15 +16,6 @@ function plainHttpFor(issuer: string): ((configuration: oidc.Configuration) => v
   return new URL(issuer).protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
 }
 
-async function clientAuthentication({ clientSecretFile, clientKeyFile }: BrowserSignIn): Promise<oidc.ClientAuth> {
-  if (clientSecretFile !== undefined) return oidc.ClientSecretPost((await readFile(clientSecretFile, 'utf8')).trim());
-  if (clientKeyFile === undefined) return oidc.None();
-  const jwk = JSON.parse(await readFile(clientKeyFile, 'utf8')) as JWK;
-  const key = await importJWK(jwk, jwk.alg ?? 'ES256');
-  if (key instanceof Uint8Array) throw new Error('clientKeyFile must hold a private key, not a shared one');
-  return oidc.PrivateKeyJwt({ key, ...(jwk.kid === undefined ? {} : { kid: jwk.kid }) });
-}
-
 /** Reads its file at every use, so that sign-in, renewal and sign-out go over to a new secret together. */
 function currentAuthentication(signIn: BrowserSignIn): oidc.ClientAuth {
   // eslint-disable-next-line @typescript-eslint/no-misused-promises -- typed as void, but awaited: PrivateKeyJwt is asynchronous too
@@ -36,6 +25,7 @@ function currentAuthentication(signIn: BrowserSignIn): oidc.ClientAuth {
 /** What the gateway knows of the issuers at which people sign in: openid-client, once for each, after its discovery. */
 @Injectable()
 export class SignInIssuers {
+  private readonly logger = new Logger('SignIn');
   private readonly issuers: readonly SignInIssuer[];
   private readonly configurations = new Map<string, Promise<oidc.Configuration>>();
 
@@ -64,6 +54,7 @@ export class SignInIssuers {
     if (known !== undefined) return known;
     const configuration = this.discover(issuer).catch((cause: unknown) => {
       this.configurations.delete(issuer.issuer);
+      this.logger.warn({ err: cause, issuer: issuer.signIn.id }, 'the discovery document or the client credential cannot be read');
       throw issuerIsAway(cause);
     });
     this.configurations.set(issuer.issuer, configuration);

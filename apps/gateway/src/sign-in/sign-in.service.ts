@@ -9,6 +9,7 @@ import * as oidc from 'openid-client';
 import { GatewayConfig } from '../gateway.config.js';
 import { Sessions } from '../session/session.service.js';
 import type { From, OpenSession } from '../session/session.service.js';
+import { issuerErrorOf } from './issuer-error.js';
 import { issuerIsAway, SignInIssuers } from './issuers.client.js';
 import type { SignInIssuer } from './issuers.client.js';
 import { PendingSignIns } from './pending.service.js';
@@ -137,7 +138,7 @@ export class SignIn {
         ...(pending.again === undefined ? {} : { maxAge: issuer.stepUp.maxAgeSeconds }),
       });
     } catch (error) {
-      this.logger.warn({ err: error, issuer: issuer.signIn.id }, 'a sign-in was not finished');
+      this.logger.warn({ err: error, issuer: issuer.signIn.id, issuerError: issuerErrorOf(error) }, 'a sign-in was not finished');
       if (error instanceof oidc.AuthorizationResponseError || error instanceof oidc.ResponseBodyError || isAnswersFault(error))
         throw refused('not-confirmed');
       throw issuerIsAway(error);
@@ -145,11 +146,13 @@ export class SignIn {
   }
 
   /** A refusal leaves an entry where it is known whose account was refused. */
-  private async onRecord<T>(judged: Promise<T>, account: string | undefined, { again, client }: PendingSignIn & From): Promise<T> {
+  private async onRecord<T>(judged: Promise<T>, account: string | undefined, { again, client, issuerId }: PendingSignIn & From): Promise<T> {
     try {
       return await judged;
     } catch (error) {
-      if (account !== undefined && error instanceof Problem && error.status === 403)
+      if (!(error instanceof Problem) || error.status !== 403) throw error;
+      this.logger.warn({ issuer: issuerId, reason: error.members['reason'] ?? error.slug }, 'a sign-in was refused');
+      if (account !== undefined)
         await this.sessions.recordRefusal({ userId: account, organisation: '', roles: [], client }, error.detail, again);
       throw error;
     }

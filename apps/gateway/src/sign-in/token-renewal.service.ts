@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import * as oidc from 'openid-client';
 import { sessionEnded, Sessions } from '../session/session.service.js';
 import type { OpenSession } from '../session/session.service.js';
+import { issuerErrorOf } from './issuer-error.js';
 import { SignInIssuers } from './issuers.client.js';
 
 /** A token is renewed while it still serves, so that requests under way need not wait. */
@@ -61,7 +62,7 @@ export class TokenRenewal {
       // Where the issuer gave a new refresh token the old one is spent, though the access token could not be checked.
       if (next === undefined) await this.sessions.releaseRefresh(session);
       else await this.sessions.storeTokens(session, { accessToken, refreshToken: next }, session.tokenExpiresAt, session);
-      this.logger.warn({ err: error }, 'an issuer does not renew a token now');
+      this.logger.warn({ err: error, issuerError: issuerErrorOf(error) }, 'an issuer does not renew a token now');
       if (this.msLeft(session) > 0) return accessToken;
       throw new Problem('service-unavailable', 503, 'Your sign-in cannot be renewed now. Try again later.');
     }
