@@ -19,6 +19,7 @@ x-process: &process
   mem_limit: 512m
   pids_limit: 200
   stop_grace_period: 40s
+  configs: [{ source: ca, target: /ca.crt }]
   networks: [mesh, outside]
 
 x-prepared: &prepared
@@ -34,6 +35,17 @@ x-settings: &settings
   AUDIT_WITNESSES: ${AUDIT_WITNESSES:-}
   AUDIT_SEND_TO: ${AUDIT_SEND_TO:-}
   AUDIT_EVERY_MS: ${AUDIT_EVERY_MS:-}
+  DATABASE_POOL_SIZE: ${DATABASE_POOL_SIZE:-}
+  OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: ${OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:-}
+  OTEL_EXPORTER_OTLP_HEADERS: ${OTEL_EXPORTER_OTLP_HEADERS:-}
+  OTEL_TRACES_SAMPLER: ${OTEL_TRACES_SAMPLER:-}
+  OTEL_TRACES_SAMPLER_ARG: ${OTEL_TRACES_SAMPLER_ARG:-}
+  HTTPS_PROXY: ${HTTPS_PROXY:-}
+  HTTP_PROXY: ${HTTP_PROXY:-}
+  NO_PROXY: ${NO_PROXY:-}
+  no_proxy: gateway,intake,issuer # the services add this to NO_PROXY
+  NODE_EXTRA_CA_CERTS: ${NODE_EXTRA_CA_CERTS:+/ca.crt}
 
 x-common: &common
   <<: *settings
@@ -148,9 +160,6 @@ services:
       COUNTRY_RISK_FEED_URLS: ${COUNTRY_RISK_FEED_URLS:-}
       COUNTRY_RISK_FEED_TOKENS: ${COUNTRY_RISK_FEED_TOKENS:-}
       COUNTRY_RISK_FEED_POLL_MS: ${COUNTRY_RISK_FEED_POLL_MS:-}
-      HTTPS_PROXY: ${HTTPS_PROXY:-}
-      HTTP_PROXY: ${HTTP_PROXY:-}
-      NO_PROXY: ${NO_PROXY:-}
     volumes: ['audit-key-country-risk:/audit-key/country-risk:ro']
 
   reintegration-partner:
@@ -291,6 +300,8 @@ services:
     networks: [mesh]
 
 configs:
+  ca:
+    file: ${NODE_EXTRA_CA_CERTS:-/dev/null} # a private certificate authority, as a file on the host
   broker:
     content: |
       raft.wal_max_size_bytes = 64000000

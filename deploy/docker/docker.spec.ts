@@ -48,6 +48,13 @@ const serviceNamed = (name: string): ComposeService => {
   return found;
 };
 
+/** Read by libraries and by Node, not by a service's own configuration class. */
+const OF_THE_PROCESS = [
+  ...['DATABASE_POOL_SIZE', 'HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY', 'no_proxy', 'NODE_EXTRA_CA_CERTS'],
+  ...['ENDPOINT', 'TRACES_ENDPOINT', 'HEADERS'].map((name) => `OTEL_EXPORTER_OTLP_${name}`),
+  ...['OTEL_TRACES_SAMPLER', 'OTEL_TRACES_SAMPLER_ARG'],
+];
+
 describe('Dockerfile', () => {
   const instructions = dockerfile
     .split('\n')
@@ -185,7 +192,7 @@ describe('docker-compose.yml', () => {
     const { HOST: _fromImage, ...own } = local;
     // One that is dropped on the way is dropped in silence: the law of a State, the proxy in front, a witness.
     expect([...new Set([...Object.keys(own), ...passedOn])].toSorted()).toEqual(known);
-    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual(known);
+    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual([...known, ...OF_THE_PROCESS].toSorted());
     for (const key of passedOn) expect(service.environment?.[key]).toBe(`\${${key}:-}`);
     expect(service.depends_on?.['provision']).toEqual({ condition: 'service_completed_successfully' });
     expect(service.command).toEqual([`dist/apps/${name}/src/main.js`]);

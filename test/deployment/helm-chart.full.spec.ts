@@ -108,7 +108,8 @@ async function expectUsableSettings(service: string) {
     .flatMap((each) => getMetadataStorage().getTargetValidationMetadatas(each, '', true, false))
     .map(({ propertyName }) => propertyName);
   for (const each of classes) loadConfig(each, env);
-  expect(Object.keys(env).filter((name) => ![...known, 'PORT', 'NODE_EXTRA_CA_CERTS'].includes(name))).toEqual([]);
+  expect(Object.keys(env).filter((name) => ![...known, 'PORT', 'NODE_EXTRA_CA_CERTS', 'no_proxy'].includes(name))).toEqual([]);
+  expect(env['no_proxy']).toBe('safeguard-gateway,safeguard-intake,safeguard-issuer');
   const clientSecrets = oidcIssuers(env['OIDC_ISSUERS']!).map(({ signIn }) => signIn!.clientSecretFile!);
   expectKeyFilesMounted(pod, [...filesNamedIn(env), ...(service === 'gateway' ? clientSecrets : [])]);
   expect(pod.spec.containers[0]!.args).toEqual([`dist/apps/${service}/src/main.js`]);

@@ -35,6 +35,7 @@ evidence:
 caConfigMap: ''
 
 # Settings for every service (docs/reference/generated/settings.md). Maps and lists are passed as JSON.
+# For example HTTPS_PROXY, DATABASE_POOL_SIZE or OTEL_EXPORTER_OTLP_ENDPOINT. Open a proxy's or collector's port in networkPolicy.egress.
 settings: {}
 
 resources:

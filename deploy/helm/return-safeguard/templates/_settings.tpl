@@ -17,6 +17,8 @@ PORT: "8080"
 OIDC_ISSUERS: {{ include "safeguard.issuers" . | quote }}
 AUDIT_ORIGIN: {{ quote .Values.auditOrigin }}
 AUDIT_KEY_FILE: /keys/audit-{{ $name }}.key
+{{- /* The services add this to NO_PROXY, so that calls between them never go through a proxy. */}}
+no_proxy: {{ .Release.Name }}-gateway,{{ .Release.Name }}-intake,{{ .Release.Name }}-issuer
 {{- if .Values.caConfigMap }}
 NODE_EXTRA_CA_CERTS: /ca/ca.crt
 {{- end }}
