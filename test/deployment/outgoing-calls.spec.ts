@@ -50,7 +50,9 @@ async function outcomesWith(settings: Record<string, string>): Promise<unknown> 
 }
 
 test('every outgoing call but those to loopback uses the proxy, and trusts a private certificate authority', async () => {
-  expect(await outcomesWith({ NODE_EXTRA_CA_CERTS: join(folder, 'ca.crt') })).toEqual(Object.fromEntries(CALLS.map((call) => [call, true])));
+  expect(await outcomesWith({ NODE_EXTRA_CA_CERTS: join(folder, 'ca.crt') })).toEqual(
+    Object.fromEntries(CALLS.map((call) => [call, true])),
+  );
   expect(new Set(proxy.tunnels)).toEqual(new Set(TUNNELS));
   expect(proxy.authorization).toBe(`Basic ${btoa('user:p@ss')}`);
 });

@@ -18,20 +18,27 @@ const onPath = (name: string): string | undefined =>
     .map((folder) => join(folder, name))
     .find((file) => existsSync(file));
 
+/** The folder of these conda-forge packages, installed on the first call on this machine. */
+export async function condaPrefix(name: string, packages: readonly string[]): Promise<string> {
+  // As root, PostgreSQL runs as the user `postgres`, who cannot read root's home.
+  const cache = cacheFolder(process.getuid?.() === 0 ? { SAFEGUARD_CACHE: '/var/cache/return-safeguard' } : process.env);
+  const prefix = join(cache, `${name}-${process.arch}`);
+  const complete = join(prefix, 'complete');
+  if (existsSync(complete)) return prefix;
+  const installer = onPath('micromamba') ?? onPath('mamba') ?? onPath('conda');
+  if (installer === undefined)
+    throw new Error(`This test needs ${packages.join(', ')} from conda-forge. Install micromamba to fetch them.`);
+  rmSync(prefix, { recursive: true, force: true });
+  await runToEnd(installer, ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', ...packages]);
+  writeFileSync(complete, packages.join('\n'));
+  return prefix;
+}
+
 /** Debian has neither Helm nor the API server, so these come from conda-forge. */
 export async function kubernetesPrograms(): Promise<KubernetesPrograms> {
   const [helm, apiServer, etcd] = ['helm', 'kube-apiserver', 'etcd'].map(onPath);
   if (helm !== undefined && apiServer !== undefined && etcd !== undefined) return { helm, apiServer, etcd };
-  const prefix = join(cacheFolder(process.env), `kubernetes-${process.arch}`);
-  const complete = join(prefix, 'complete');
-  if (!existsSync(complete)) {
-    const installer = onPath('micromamba') ?? onPath('mamba') ?? onPath('conda');
-    if (installer === undefined)
-      throw new Error('The chart test needs helm, kube-apiserver and etcd. Put them on the PATH, or install micromamba to fetch them.');
-    rmSync(prefix, { recursive: true, force: true });
-    await runToEnd(installer, ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', ...CONDA_PACKAGES]);
-    writeFileSync(complete, CONDA_PACKAGES.join('\n'));
-  }
+  const prefix = await condaPrefix('kubernetes', CONDA_PACKAGES);
   return { helm: join(prefix, 'bin/helm'), apiServer: join(prefix, 'bin/kube-apiserver'), etcd: join(prefix, 'bin/etcd') };
 }
 

@@ -21,6 +21,8 @@ export function startPostgres(options: {
   settings?: Record<string, string>;
   /** Fail instead of taking another port: for a restart under the address others know. */
   samePort?: boolean;
+  /** Another installation of PostgreSQL than Debian's. */
+  programs?: { bin: string };
   /** Told when the programs are fetched first. */
   onProgress?: (doing: string) => void;
 }): Promise<PostgresServer>;

@@ -124,11 +124,12 @@ export async function startPostgres({
   durable = true,
   settings = {},
   samePort = false,
+  programs: given,
   onProgress,
 }) {
   letPassTemporary(wanted);
   const dataDir = dataFolder(wanted);
-  const programs = await postgresPrograms(dataDir, { onProgress });
+  const programs = given ?? (await postgresPrograms(dataDir, { onProgress }));
   const who = await identity();
   mkdirSync(dirname(dataDir), { recursive: true, mode: 0o711 });
   if (dirname(dataDir) === DATA_OF_ROOT) chmodSync(DATA_OF_ROOT, 0o711); // whatever the umask

@@ -89,7 +89,8 @@ function organisationProblem(value: unknown, { claims }: OidcIssuer): string {
 function rolesProblem(value: unknown, { claims }: OidcIssuer): string {
   const claim = `the claim ${claims.roles}`;
   if (value === undefined) return `${claim} is missing; assign the user a role at the issuer, or set claims.roles in OIDC_ISSUERS`;
-  if (!Array.isArray(value) || value.length > MAX_FOREIGN_ROLES) return `${claim} must be a list of at most ${String(MAX_FOREIGN_ROLES)} roles`;
+  if (!Array.isArray(value) || value.length > MAX_FOREIGN_ROLES)
+    return `${claim} must be a list of at most ${String(MAX_FOREIGN_ROLES)} roles`;
   return `${claim} is empty or its roles are not mapped; check the user's roles, and claims.roleNames in OIDC_ISSUERS`;
 }
 
@@ -104,10 +105,12 @@ export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issu
   if (roles === null) return rolesProblem(claimAt(claims, issuer.claims.roles), issuer);
   if (binding === null) return 'the claim cnf binds the token to something other than a certificate; turn off DPoP at the issuer';
   const name = claimAt(claims, issuer.claims.name);
-  if (name !== undefined && (typeof name !== 'string' || name.length > 200)) return `the claim ${issuer.claims.name} must be a text of at most 200 characters`;
+  if (name !== undefined && (typeof name !== 'string' || name.length > 200))
+    return `the claim ${issuer.claims.name} must be a text of at most 200 characters`;
   const machine = isMachine(claims);
   const person = personOf(claims, issuer, machine ? [] : roles);
-  if (person === null) return `the claim ${String(issuer.claims.person)} is missing; this user's role needs it (claims.person in OIDC_ISSUERS)`;
+  if (person === null)
+    return `the claim ${String(issuer.claims.person)} is missing; this user's role needs it (claims.person in OIDC_ISSUERS)`;
   return Object.freeze({
     issuer: issuer.issuer,
     userId: `${issuer.issuer}|${sub}`,

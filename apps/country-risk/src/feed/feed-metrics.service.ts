@@ -5,7 +5,11 @@ import { Clock, PolledGauge } from '@safeguard/platform';
 import { FeedState } from './feed-state.entity.js';
 import { FeedStateService } from './feed-state.service.js';
 
-const age = new PolledGauge('country_feed_age_seconds', 'Time since the last successful fetch, or since the start if there was none.', 'source');
+const age = new PolledGauge(
+  'country_feed_age_seconds',
+  'Time since the last successful fetch, or since the start if there was none.',
+  'source',
+);
 const interval = new PolledGauge('country_feed_interval_seconds', 'Scheduled time between two fetches.', 'source');
 
 /** Reports how current the feeds are. Feeds that are off have no series. */

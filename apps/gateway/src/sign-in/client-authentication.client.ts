@@ -33,7 +33,11 @@ async function certificateAssertion(pem: string): Promise<oidc.ClientAuth> {
 }
 
 /** How the gateway authenticates at an issuer. Reads the file that the settings name. */
-export async function clientAuthentication({ clientSecretFile, clientKeyFile, clientCertificateFile }: BrowserSignIn): Promise<oidc.ClientAuth> {
+export async function clientAuthentication({
+  clientSecretFile,
+  clientKeyFile,
+  clientCertificateFile,
+}: BrowserSignIn): Promise<oidc.ClientAuth> {
   if (clientSecretFile !== undefined) return oidc.ClientSecretPost((await readFile(clientSecretFile, 'utf8')).trim());
   if (clientCertificateFile !== undefined) return certificateAssertion(await readFile(clientCertificateFile, 'utf8'));
   if (clientKeyFile === undefined) return oidc.None();

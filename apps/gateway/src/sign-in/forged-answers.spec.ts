@@ -33,7 +33,11 @@ describe('answers of an issuer that are not what they should be', () => {
     const north = { audience: 'safeguard', organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
     world = await SignInWorld.start([
       { issuer: hostile.address, ...north, signIn, stepUp },
-      { issuer: entra.address, ...north, signIn: { ...signIn, id: 'entra', personClaim: 'oid', clientSecretFile: undefined, clientCertificateFile } },
+      {
+        issuer: entra.address,
+        ...north,
+        signIn: { ...signIn, id: 'entra', personClaim: 'oid', clientSecretFile: undefined, clientCertificateFile },
+      },
     ]);
     outside = new pg.Pool({ connectionString: world.store.database.superUrl }).on('error', () => undefined);
   });

@@ -146,7 +146,11 @@ export class SignIn {
   }
 
   /** A refusal leaves an entry where it is known whose account was refused. */
-  private async onRecord<T>(judged: Promise<T>, account: string | undefined, { again, client, issuerId }: PendingSignIn & From): Promise<T> {
+  private async onRecord<T>(
+    judged: Promise<T>,
+    account: string | undefined,
+    { again, client, issuerId }: PendingSignIn & From,
+  ): Promise<T> {
     try {
       return await judged;
     } catch (error) {

@@ -5,7 +5,11 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, PolledGauge } from '@safeguard/platform';
 import { overdueAlerts } from './overdue.queries.js';
 
-const overdue = new PolledGauge('notification_alerts_overdue', 'Unacknowledged alerts that are past their deadline or escalated.', 'severity');
+const overdue = new PolledGauge(
+  'notification_alerts_overdue',
+  'Unacknowledged alerts that are past their deadline or escalated.',
+  'severity',
+);
 
 @Injectable()
 export class AlertMetrics implements OnModuleInit, OnModuleDestroy {

@@ -58,7 +58,9 @@ const unbracketed = (host: string): string => host.replace(/^\[|\]$/g, '');
  * Not by `dns.lookup`: the whole process has two threads for that, and anybody may name a host whose name server never answers.
  */
 async function checkedAddresses(host: string, { resolver, allows }: AddressPolicy): Promise<readonly [string, ...string[]]> {
-  const answers = await Promise.allSettled(isIP(host) === 0 ? [resolver.resolve4(host), resolver.resolve6(host)] : [Promise.resolve([host])]);
+  const answers = await Promise.allSettled(
+    isIP(host) === 0 ? [resolver.resolve4(host), resolver.resolve6(host)] : [Promise.resolve([host])],
+  );
   const [first, ...others] = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
   if (first === undefined) throw new SendFailure('unknown-host', { of: 'host' });
   if (![first, ...others].every(allows)) throw refused();
