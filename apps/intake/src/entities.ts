@@ -8,17 +8,31 @@ import { SuspensionOrder } from './decision/suspension/suspension-order.entity.j
 import { SavedMapping } from './casework/imports/saved-mapping.entity.js';
 import { CaseNote } from './casework/notes/case-note.entity.js';
 import { SavedFilter } from './casework/worklist/saved-filter.entity.js';
+import { ReferralDraft } from './referral/form/referral-draft.entity.js';
+import { StoredMechanism } from './referral/mechanism/stored-mechanism.entity.js';
+import { ReferralAccess } from './referral/referral-access.entity.js';
+import { AnonymousNotification } from './referral/referral-notification.entity.js';
+import { StoredRecord } from './referral/referral-record.entity.js';
+import { ReferralToken } from './referral/referral-token.entity.js';
+import { Referral } from './referral/referral.entity.js';
 
 /** Every entity of the intake database. Use them through `tx.getRepository`, so that row-level security applies. */
 export const ENTITIES = [
+  AnonymousNotification,
   ApprovalSuspension,
   CaseNote,
   Draft,
   EmergencyAccess,
   ExternalReference,
+  Referral,
+  ReferralAccess,
+  ReferralDraft,
+  ReferralToken,
   SavedFilter,
   SavedMapping,
   StoredFile,
+  StoredMechanism,
+  StoredRecord,
   SuspensionOrder,
   SuspensionOrderEnd,
 ];

@@ -18,6 +18,7 @@ import { OversightModule } from './oversight/oversight.module.js';
 import { erasedAmong } from './privacy/erasure/erasure.queries.js';
 import { outlastsErasure } from './privacy/erasure/outlasts-erasure.js';
 import { PrivacyModule } from './privacy/privacy.module.js';
+import { ReferralModule } from './referral/referral.module.js';
 import { RegistrationModule } from './registration/registration.module.js';
 import { TracingEndService } from './registration/service-choice/tracing-end.service.js';
 import { PROCESS_RULES } from './person/rules/process-rules.js';
@@ -50,6 +51,7 @@ export class IntakeModule implements OnModuleInit {
         }),
         AuditLogModule.forRoot({ service: 'intake', config, sequencer: 'worker' }),
         VaultModule.forRoot(config),
+        ReferralModule,
         CaseModule,
         RegistrationModule,
         DocumentsModule,

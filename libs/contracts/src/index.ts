@@ -33,6 +33,8 @@ export * from './vocabulary/facts.js';
 export * from './vocabulary/personal-acts.js';
 export * from './vocabulary/places.js';
 export * from './vocabulary/process.js';
+export * from './vocabulary/referral.js';
+export * from './vocabulary/referral-screening.js';
 export * from './vocabulary/region-parents.js';
 export * from './vocabulary/regions.js';
 export * from './vocabulary/safeguards.js';

@@ -9,7 +9,7 @@ import type { Act, Relation } from './policy.js';
  */
 export const SIDES = {
   authority: ['officer', 'senior-officer'],
-  identification: ['identifier'],
+  identification: ['identifier', 'first-responder'],
   support: PARTNER_ROLES,
   person: ['representative', 'guardian', 'counsellor'],
   oversight: ['monitor', 'auditor', 'dpo'],

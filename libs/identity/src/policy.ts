@@ -41,6 +41,7 @@ const OVERSIGHT = { monitor: 'any', auditor: 'any', dpo: 'any' } as const;
 
 const inAll = (grants: Grants): Grants => Object.fromEntries(Object.keys(grants).map((role) => [role, 'any']));
 const EVERYBODY = inAll({ ...AUTHORITY, ...OUTSIDERS, ...PARTNER, ...OVERSIGHT, analyst: 'any', operator: 'any' });
+const REFERRERS = { 'first-responder': 'any', identifier: 'any' } as const;
 /** Who is led by somebody else does not say who is called, nor does a guest of the organisation. */
 const LED: readonly string[] = ['officer', 'partner-caseworker'];
 const NAMERS: Grants = Object.fromEntries(
@@ -135,6 +136,28 @@ export const POLICY = {
   'suspension.read': { who: { ...AUTHORITY, ...inAll({ ...MONITOR, ...OUTSIDERS }) } },
   'suspension.order': { who: { ...SENIOR, monitor: 'any' }, human: true },
   'suspension.end': { who: { ...SENIOR, monitor: 'own' }, human: true },
+  // intake: referrals. `own` is the organisation that keeps the file. Officers read none of it.
+  'referral.read-mechanism': { who: { ...REFERRERS, ...inAll({ ...AUTHORITY, ...SIDE, ...MONITOR }), dpo: 'any', analyst: 'any' } },
+  'referral.submit': { who: REFERRERS },
+  'referral.submit-from-return': { who: AUTHORITY },
+  'referral.read': { who: { ...OUTSIDERS, ...MONITOR } },
+  'referral.search': { who: OUTSIDERS },
+  'referral.record': { who: OUTSIDERS },
+  'referral.retract': { who: OUTSIDERS, human: true, fresh: true },
+  'referral.decide': { who: IDENTIFIER, human: true, fresh: true },
+  'referral.link': { who: IDENTIFIER, human: true, fresh: true },
+  'referral.invite': { who: IDENTIFIER, human: true, fresh: true },
+  'referral.send': { who: IDENTIFIER, human: true, fresh: true },
+  'referral.close': { who: IDENTIFIER, human: true, fresh: true },
+  // An identifier records only that consent was withdrawn.
+  'referral.consent': { who: OUTSIDERS },
+  'referral.assist': { who: { counsellor: 'invited' } },
+  'referral.challenge': { who: SIDE },
+  'referral.justice': { who: { representative: 'invited', guardian: 'invited' } },
+  'referral.statistics': { who: { monitor: 'any', identifier: 'any', analyst: 'any' } },
+  'referral.read-access': { who: { dpo: 'own' } },
+  'referral.export': { who: { dpo: 'own' }, human: true, fresh: true },
+  'referral.erase': { who: { dpo: 'own' }, human: true, fresh: true },
   // country-risk; whose case it is to outsiders is known to intake alone, so they read there
   'risk-review.read': { who: { ...AUTHORITY, ...MONITOR } },
   'risk-review.what-if': { who: { ...AUTHORITY, monitor: 'any', analyst: 'any' } },

@@ -17,7 +17,7 @@ import { SupportConsumer } from './projections/support/support.consumer.js';
 import { SupportService } from './projections/support/support.service.js';
 import { CaseStateService } from './state/case-state.service.js';
 
-/** Layer 3: the state of a case, the frame of every case action, and what other services report. */
+/** Layer 4: the state of a case, the frame of every case action, and what other services report. */
 @Module({
   controllers: [ApprovalCountResponder, ArrivalConsumer, CalendarConsumer, ReviewReasonsController, RiskReviewConsumer, SupportConsumer],
   providers: [

@@ -39,7 +39,7 @@ import { WorklistExportService } from './worklist/worklist-export.service.js';
 import { WorklistController } from './worklist/worklist.controller.js';
 import { WorklistService } from './worklist/worklist.service.js';
 
-/** Layer 8: reading and listing returns, assignment, retraction and imports. */
+/** Layer 9: reading and listing returns, assignment, retraction and imports. */
 @Module({
   imports: [CaseModule, RegistrationModule, DecisionModule, TravelModule],
   controllers: [

@@ -20,7 +20,7 @@ import { SuspensionService } from './suspension/suspension.service.js';
 import { WithdrawalController } from './withdrawal/withdrawal.controller.js';
 import { WithdrawalService } from './withdrawal/withdrawal.service.js';
 
-/** Layer 6: approval, waivers, objections, stops, suspensions and withdrawal. */
+/** Layer 7: approval, waivers, objections, stops, suspensions and withdrawal. */
 @Module({
   imports: [CaseModule, RegistrationModule],
   controllers: [

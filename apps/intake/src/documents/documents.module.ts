@@ -24,7 +24,7 @@ import { EvidenceRequestService } from './evidence-request/evidence-request.serv
 import { LinkedAnswerService } from './evidence-request/linked-answer.service.js';
 import { SignedLinks } from './evidence-request/signed-links.service.js';
 
-/** Layer 5: evidence files, and evidence requested from outside by link. */
+/** Layer 6: evidence files, and evidence requested from outside by link. */
 @Module({
   imports: [CaseModule, RegistrationModule],
   controllers: [EvidenceFileController, EvidenceLetterConsumer, EvidenceLinkController, EvidenceRequestController],

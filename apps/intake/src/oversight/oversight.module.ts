@@ -12,7 +12,7 @@ import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
 import { StatisticsWorker } from './statistics/statistics.worker.js';
 
-/** Layer 9: monitors' document checks, statistics and lessons. */
+/** Layer 10: monitors' document checks, statistics and lessons. */
 @Module({
   imports: [CaseModule, DocumentsModule],
   controllers: [DocumentCallController, DocumentSampleController, LessonsController, StatisticsController],

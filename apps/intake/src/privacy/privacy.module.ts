@@ -16,7 +16,7 @@ import { SubjectExportController } from './subject-export/subject-export.control
 import { SubjectExportService } from './subject-export/subject-export.service.js';
 import { SubjectRecordsService } from './subject-export/subject-records.service.js';
 
-/** Layer 10: erasure, subject exports and disclosure checks. */
+/** Layer 11: erasure, subject exports and disclosure checks. */
 @Module({
   imports: [CaseModule, RegistrationModule, DocumentsModule, TravelModule, CaseworkModule],
   controllers: [DisclosureCheckController, ErasureController, IdentityAccessController, SubjectExportController],

@@ -23,7 +23,7 @@ import { NotifiedService } from './notified/notified.service.js';
 import { RecheckController } from './recheck/recheck.controller.js';
 import { RecheckService } from './recheck/recheck.service.js';
 
-/** Layer 7: from the notification of a decision to departure, handover and closing. */
+/** Layer 8: from the notification of a decision to departure, handover and closing. */
 @Module({
   imports: [CaseModule, RegistrationModule, DecisionModule],
   controllers: [

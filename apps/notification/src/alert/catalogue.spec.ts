@@ -67,6 +67,10 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-48', 'warning', 'monitor', '3w', 'monitor-lead'], // ours
   ['AL-50', 'high', 'monitor', '1w', 'oversight-body'], // ours
   ['AL-51', 'warning', 'senior-officer', '3w', 'monitor'], // ours
+  ['AL-52', 'high', 'identifier', '1w', 'monitor'], // ours
+  ['AL-53', 'high', 'identifier representative monitor', '1w', 'monitor-lead'], // ours
+  ['AL-54', 'warning', 'counsellor representative', '1w', 'identifier'], // ours
+  ['AL-55', 'warning', 'representative', '1w', 'counsellor'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

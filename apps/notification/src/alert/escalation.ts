@@ -45,6 +45,8 @@ const STANDS_IN: Readonly<Record<string, string>> = {
 
 /** Who is above whom, once those that the catalogue names were silent too. Whoever has nobody above is told again. */
 const ABOVE: Readonly<Record<string, string>> = {
+  counsellor: 'identifier',
+  identifier: 'monitor',
   operator: 'senior-officer',
   'senior-officer': 'authority-head',
   'authority-head': 'oversight-body',
@@ -53,7 +55,7 @@ const ABOVE: Readonly<Record<string, string>> = {
 };
 
 /** Contacts inside an authority, or whom each names for itself: they are asked in the authority of the case, not everywhere. */
-const OF_AUTHORITY = ['officer', 'senior-officer', 'authority-head', 'dpo', 'supervisory-authority'];
+const OF_AUTHORITY = ['officer', 'senior-officer', 'authority-head', 'dpo', 'supervisory-authority', 'identifier'];
 
 export interface Escalation {
   /** As the catalogue names it. */

@@ -385,6 +385,34 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 3 },
     escalatesTo: 'monitor',
   },
+  'AL-52': {
+    trigger: 'a referral was received, or an identification step or a guardian is overdue',
+    severity: 'high',
+    audience: ['identifier'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor',
+  },
+  'AL-53': {
+    trigger: 'a return matches a referral or conflicts with it',
+    severity: 'high',
+    audience: ['identifier', 'representative', 'monitor'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor-lead',
+  },
+  'AL-54': {
+    trigger: 'a minimum reflection period, permit or review window ends within 7 days',
+    severity: 'warning',
+    audience: ['counsellor', 'representative'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'identifier',
+  },
+  'AL-55': {
+    trigger: 'the limitation date of a claim that is not lodged is 90, 30 or 7 days away',
+    severity: 'warning',
+    audience: ['representative'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'counsellor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

@@ -41,6 +41,7 @@ export const ROLES = [
   'operator',
   'auditor',
   'dpo',
+  'first-responder',
 ] as const;
 /** Roles: docs/concepts/data-protection.md. */
 export type Role = (typeof ROLES)[number];

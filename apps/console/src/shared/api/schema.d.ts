@@ -226,7 +226,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -7741,6 +7741,1792 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/second-analyst`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-drafts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralDraftListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDraftDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SavedReferralDraftView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/too-many-drafts` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-drafts/{draftId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    draftId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralDraftView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    draftId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDraftDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SavedReferralDraftView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        post?: never;
+        delete: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    draftId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                204: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-mechanisms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["MechanismListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-receipts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralReceiptListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-receipts/{referralId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SubmittedReferralView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                    /** @description Without it, every referral that is not closed */
+                    state?: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+                    /** @description Adds names, and logs an access to each file. Monitors get none */
+                    names?: boolean;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralFormDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralReceiptView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/no-mechanism`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralSearchDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/age": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records that the person is an adult or a child, or that the age is in doubt */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralAgeDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/answer-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Creates a link for a body without accounts. The file’s `answerLinks` show it */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralAnswerLinkDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/asylum": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records the state of an asylum claim */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralAsylumDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/attachments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Attaches a second referral of the same person to this file */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralAttachmentDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-attachable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/capacity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records an assessment of the person’s ability to decide */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralCapacityDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/challenge-outcomes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a judgment, or the withdrawal of a challenge */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralChallengeOutcomeDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/challenges": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Asks for a review of a refusal, or records a challenge in court */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralChallengeDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused`, `/problems/review-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/closing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Closes the file. It is erased when the retention period ends */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/referral-not-closable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/conferences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a case conference */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralConferenceDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/consents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records that a consent was given or withdrawn */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralConsentDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/cooperation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records whether the person has given a statement to investigators */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralCooperationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a reasoned decision on a step */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDecisionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Corrects or completes the form. Each field sent replaces the earlier value */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDetailsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/guardian": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records the appointment of a guardian */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralGuardianDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Gives an account access to this referral */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralInvitationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/separation-of-duties`, `/problems/too-many-let-in` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/invitations/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Revokes an account’s access */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralInvitationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/notifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records when the person was notified of a decision */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralNotificationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/opinions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records the opinion of a consulted body */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralOpinionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/permits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records an event concerning a residence permit */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralPermitDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/reflection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Grants or extends the reflection period */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReflectionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/reflection-waivers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records that an adult waives the reflection period after counselling */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-waivable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/reopenings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reopens a refusal on new facts */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/retractions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Retracts a record that was made by mistake */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralRetractionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-retractable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/review-decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Decides the pending review */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReviewDecisionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/review-not-open`, `/problems/not-your-body`, `/problems/separation-of-duties` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/undertakings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Undertakes to complete the identification even if the person leaves */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/whereabouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reports the person missing or found */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralWhereaboutsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15501,7 +17287,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -15523,7 +17309,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -15961,7 +17747,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16007,6 +17793,19 @@ export interface components {
             /** Format: uuid */
             personRef: string;
             label: string;
+        };
+        ConferencePositionDto: {
+            /** @enum {string} */
+            role: "identifier" | "counsellor" | "representative" | "guardian" | "police" | "prosecutor" | "immigration" | "social-services" | "child-protection" | "health" | "ngo" | "interpreter" | "other";
+            position: string;
+            dissents?: boolean;
+        };
+        ConferenceTaskDto: {
+            task: string;
+            /** @enum {string} */
+            owner: "identifier" | "counsellor" | "representative" | "guardian" | "police" | "prosecutor" | "immigration" | "social-services" | "child-protection" | "health" | "ngo" | "interpreter" | "other";
+            /** Format: date */
+            dueOn: string;
         };
         ConfirmationDto: {
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
@@ -16061,7 +17860,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16467,7 +18266,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16489,7 +18288,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16638,7 +18437,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16654,7 +18453,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -16758,7 +18557,7 @@ export interface components {
         };
         DutyDto: {
             /** @enum {string} */
-            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
             contacts: components["schemas"]["DutyContactDto"][];
         };
         DutyList: {
@@ -17657,7 +19456,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -17674,7 +19473,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -17931,6 +19730,29 @@ export interface components {
             linkId: string;
             neverSeen: string[];
         };
+        ListedReferralView: {
+            /** Format: uuid */
+            referralId: string;
+            /** @example N-4821-0937-5512 */
+            number: string;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+            /** Format: date-time */
+            referredAt: string;
+            /** @enum {string} */
+            referrerKind: "police" | "immigration" | "labour-inspectorate" | "social-services" | "health" | "ngo" | "foreign" | "other";
+            /** @description The next work: a step, `guardian`, `review` or `notification` */
+            dueFor: string | null;
+            /** Format: date-time */
+            dueAt: string | null;
+            isOverdue: boolean;
+            mechanism: string;
+            /** @description Also where the age is in doubt */
+            isChild: boolean;
+            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            /** @description null unless asked for and known */
+            name: string | null;
+        };
         LoggedDeliveryView: {
             /** Format: uuid */
             deliveryId: string;
@@ -17979,6 +19801,87 @@ export interface components {
             /** @description Services that usually need more notice than the travel window allows */
             shortNotice: components["schemas"]["ShortNoticeDto"][];
         };
+        MechanismBodyView: {
+            id: string;
+            title: string;
+            /** @enum {string} */
+            kind: "police" | "ngo" | "court-or-prosecution" | "other-government" | "other";
+            /** @description Set for a panel */
+            members: number | null;
+            quorum: number | null;
+            /** @description null: the body has no accounts and answers by link or on paper */
+            organisation: string | null;
+        };
+        MechanismDurationView: {
+            /**
+             * @description In hours (h), working days (wd), days (d), months (m) or years (y)
+             * @example 30d
+             */
+            default: string;
+            child?: string;
+            detained?: string;
+        };
+        MechanismListView: {
+            /** @description Empty where referrals are switched off */
+            items: components["schemas"]["MechanismView"][];
+        };
+        MechanismReflectionView: {
+            /** @description A step, or `referral` */
+            from: string;
+            minimum: components["schemas"]["MechanismDurationView"];
+            until: string | null;
+        };
+        MechanismRemedyView: {
+            /** @enum {string} */
+            route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
+            limit: string | null;
+        };
+        MechanismReviewView: {
+            by: string;
+            within: components["schemas"]["MechanismDurationView"];
+        };
+        MechanismStepView: {
+            id: string;
+            title: string;
+            /** @description Any of these bodies may decide */
+            by: string[];
+            /** @description A step, or `referral` */
+            after: string;
+            within: components["schemas"]["MechanismDurationView"] | null;
+            notBefore: components["schemas"]["MechanismDurationView"] | null;
+            /** @enum {string|null} */
+            gives: "reasonable-grounds" | "confirmed" | null;
+            consults: string[];
+            needsCooperation: boolean;
+            permit: components["schemas"]["MechanismDurationView"] | null;
+            isGrantedOnSilence: boolean;
+        };
+        MechanismView: {
+            id: string;
+            title: string;
+            /** @example GB */
+            state: string;
+            /** @example Europe/London */
+            timeZone: string;
+            digest: string;
+            /** @description The body that owns the files */
+            keeper: string;
+            bodies: components["schemas"]["MechanismBodyView"][];
+            referrers: ("police" | "immigration" | "labour-inspectorate" | "social-services" | "health" | "ngo" | "foreign" | "other")[];
+            steps: components["schemas"]["MechanismStepView"][];
+            reflection: components["schemas"]["MechanismReflectionView"];
+            review: components["schemas"]["MechanismReviewView"];
+            remedies: components["schemas"]["MechanismRemedyView"][];
+            /**
+             * @description Values not checked against a legal text
+             * @example [
+             *       "reflection",
+             *       "steps.final.within"
+             *     ]
+             */
+            unverified: string[];
+            sources: string[];
+        };
         NameChoiceDto: {
             /** @description The name as written in the file */
             name: string;
@@ -17987,7 +19890,7 @@ export interface components {
         };
         NameDutyDto: {
             /** @enum {string} */
-            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
             contacts: components["schemas"]["DutyContactDto"][];
             replaces?: string[];
         };
@@ -18111,7 +20014,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -18145,7 +20048,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -18221,6 +20124,21 @@ export interface components {
             /** @example +373 00 000000 */
             numberCalled?: string;
             document?: string;
+        };
+        OpenAnswerLinkView: {
+            /**
+             * Format: uuid
+             * @description Retract this record to revoke the link
+             */
+            recordId: string;
+            step: string;
+            body: string;
+            /** @enum {string} */
+            asks: "decision" | "opinion";
+            /** Format: date-time */
+            validUntil: string;
+            /** @description Below the public address. Send it to the body */
+            path: string;
         };
         OpenOverrideView: {
             /** Format: uuid */
@@ -18522,6 +20440,14 @@ export interface components {
             act?: {
                 [key: string]: unknown;
             };
+        };
+        PendingChallengeView: {
+            /** Format: uuid */
+            challengeId: string;
+            /** @enum {string} */
+            type: "review" | "court";
+            /** Format: date-time */
+            lodgedAt: string;
         };
         PendingConfirmationView: {
             source: string;
@@ -18860,7 +20786,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -18936,6 +20862,666 @@ export interface components {
             state: "draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision";
             reasons: string[];
             evidenceIds: string[];
+        };
+        ReferralAccessView: {
+            userId: string;
+            /** @enum {string} */
+            role: "representative" | "guardian" | "counsellor" | "identifier";
+            /** Format: date-time */
+            grantedAt: string;
+        };
+        ReferralAgeDto: {
+            reasons: string;
+            /** @enum {string} */
+            ageGroup: "adult" | "child" | "in-doubt";
+        };
+        ReferralAnswerLinkDto: {
+            step: string;
+            /** @description A body without accounts */
+            body: string;
+            /** @enum {string} */
+            asks: "decision" | "opinion";
+            /** @description Whom it concerns, in words that the body knows. The page shows nothing else of the file */
+            subject: string;
+        };
+        ReferralAnswerView: {
+            /** Format: uuid */
+            referralId: string;
+            /**
+             * Format: uuid
+             * @description The record that was added
+             */
+            recordId: string | null;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+        };
+        ReferralAsylumDto: {
+            reasons?: string;
+            /** @enum {string} */
+            status: "none" | "wish" | "claimed" | "appeal" | "granted" | "refused";
+        };
+        ReferralAttachmentDto: {
+            reasons: string;
+            /**
+             * Format: uuid
+             * @description The second referral of the same person. It is closed, and its form joins this file
+             */
+            referralId: string;
+        };
+        ReferralCapacityDto: {
+            reasons: string;
+            /** @description Whether the person can decide for themselves */
+            isAble: boolean;
+            /** Format: date */
+            assessedOn: string;
+        };
+        ReferralChallengeDto: {
+            reasons: string;
+            /** @enum {string} */
+            type: "review" | "court";
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
+        };
+        ReferralChallengeOutcomeDto: {
+            reasons: string;
+            /** Format: uuid */
+            challengeId: string;
+            /**
+             * @description For a review only `withdrawn`: its decision has its own route
+             * @enum {string}
+             */
+            outcome: "allowed" | "dismissed" | "withdrawn";
+            /** @description The reference of the judgment. Required unless it was withdrawn */
+            document?: string;
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
+        };
+        ReferralConferenceDto: {
+            participants: ("identifier" | "counsellor" | "representative" | "guardian" | "police" | "prosecutor" | "immigration" | "social-services" | "child-protection" | "health" | "ngo" | "interpreter" | "other")[];
+            personHeard: boolean;
+            representativeHeard: boolean;
+            conclusion: string;
+            positions?: components["schemas"]["ConferencePositionDto"][];
+            tasks?: components["schemas"]["ConferenceTaskDto"][];
+            /**
+             * Format: uuid
+             * @description The linked return that was discussed
+             */
+            caseRef?: string;
+            /**
+             * Format: date-time
+             * @description When it was held; now if left out
+             */
+            happenedAt?: string;
+        };
+        ReferralConsentDto: {
+            reasons?: string;
+            /** @enum {string} */
+            code: "CN-02" | "CN-03" | "CN-08" | "CN-09" | "CN-10";
+            /** @description false records a refusal or withdrawal */
+            given: boolean;
+            /**
+             * @description The foreign recipient. Required to give CN-10
+             * @example ro-anitp
+             */
+            recipient?: string;
+        };
+        ReferralConsentView: {
+            /** @enum {string} */
+            code: "CN-02" | "CN-03" | "CN-08" | "CN-09" | "CN-10";
+            recipient: string | null;
+            /** @description Also false once consent to the referral (CN-08) is withdrawn */
+            given: boolean;
+            /** Format: date-time */
+            recordedAt: string;
+        };
+        ReferralContactBody: {
+            emails?: string[];
+            phones?: string[];
+            address?: string;
+            /** @description How to reach the person without putting them in danger */
+            safeWay?: string;
+        };
+        ReferralCooperationDto: {
+            /** @description Whether the person has given a statement to investigators */
+            given: boolean;
+            reasons?: string;
+        };
+        ReferralDecisionDto: {
+            reasons: string;
+            /** @description Required of a panel: each member who took part */
+            positions?: components["schemas"]["ReferralPositionDto"][];
+            /** @description Required where the keeper enters the written answer of a body without accounts */
+            document?: string;
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
+            step: string;
+            /** @description Required where several bodies could be meant */
+            body?: string;
+            /** @enum {string} */
+            outcome: "positive" | "negative";
+            /**
+             * Format: date
+             * @description The day on which the person was notified. It can be recorded later
+             */
+            notifiedOn?: string;
+        };
+        ReferralDetailsDto: {
+            /** @description Name or alias, birth date, safe contact and documents */
+            identity?: components["schemas"]["ReferralIdentityBody"];
+            /** @enum {string} */
+            gender?: "feminine" | "masculine" | "trans-feminine" | "trans-masculine" | "non-conforming";
+            /**
+             * @example [
+             *       "VN"
+             *     ]
+             */
+            nationalities?: string[];
+            /** @example vi */
+            language?: string;
+            interpreterNeeded?: boolean;
+            exploitationTypes?: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
+            /** @description An empty list means that nothing is urgent */
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            dependants?: number;
+            places?: components["schemas"]["ReferralPlaceDto"][];
+            screening?: components["schemas"]["ReferralScreeningBody"];
+        };
+        ReferralDraftDto: {
+            /** @description Any part of the referral form. It is checked on submission */
+            form: {
+                [key: string]: unknown;
+            };
+        };
+        ReferralDraftListView: {
+            /** @description Your own, last saved first */
+            items: components["schemas"]["ReferralDraftView"][];
+        };
+        ReferralDraftView: {
+            /** Format: uuid */
+            draftId: string;
+            /** Format: date-time */
+            savedAt: string;
+            /**
+             * Format: date-time
+             * @description It is deleted then, unless it is saved again
+             */
+            keptUntil: string;
+            form: {
+                [key: string]: unknown;
+            };
+        };
+        ReferralFormDto: {
+            /** @description Name or alias, birth date, safe contact and documents */
+            identity?: components["schemas"]["ReferralIdentityBody"];
+            /** @enum {string} */
+            gender?: "feminine" | "masculine" | "trans-feminine" | "trans-masculine" | "non-conforming";
+            /**
+             * @example [
+             *       "VN"
+             *     ]
+             */
+            nationalities?: string[];
+            /** @example vi */
+            language?: string;
+            interpreterNeeded?: boolean;
+            exploitationTypes?: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
+            /** @description An empty list means that nothing is urgent */
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            dependants?: number;
+            places?: components["schemas"]["ReferralPlaceDto"][];
+            screening?: components["schemas"]["ReferralScreeningBody"];
+            /**
+             * Format: date-time
+             * @description When the referrer met the person
+             */
+            encounteredAt: string;
+            /** @enum {string} */
+            ageGroup: "adult" | "child" | "in-doubt";
+            /**
+             * @description If an adult refuses, only an anonymous notification is kept. It cannot stop a return
+             * @enum {string}
+             */
+            consent: "given" | "refused" | "unable" | "child";
+            /** @description Required if the person is unable to decide */
+            unableReasons?: string;
+            /** @description The rights sheet that was explained */
+            rights?: components["schemas"]["ReferralRightsDto"];
+            /** @description Stored encrypted. Name no suspects */
+            summary?: string;
+            /** @description CN-09: trafficking and criminal-case facts may go to a planned return */
+            shareWithReturn?: boolean;
+            /** @description Required where the installation has several mechanisms */
+            mechanism?: string;
+            /**
+             * Format: uuid
+             * @description The draft to delete on submission
+             */
+            draftId?: string;
+        };
+        ReferralGuardianDto: {
+            name: string;
+            /** Format: date */
+            appointedOn: string;
+            /** @enum {string} */
+            appointedBy: "court" | "child-protection-authority";
+            /** @description The reference of the appointment */
+            document?: string;
+        };
+        ReferralIdentityBody: {
+            names?: components["schemas"]["ReferralNameBody"][];
+            /** @description YYYY, YYYY-MM or YYYY-MM-DD */
+            birthDate?: string;
+            birthPlace?: string;
+            numbers?: components["schemas"]["ReferralNumberBody"][];
+            documents?: components["schemas"]["ReferralNumberBody"][];
+            contact?: components["schemas"]["ReferralContactBody"];
+            inDoubt?: boolean;
+        };
+        ReferralInvitationDto: {
+            /**
+             * @description `issuer|subject` of the account
+             * @example https://id.example|rita
+             */
+            userId: string;
+            /** @enum {string} */
+            role: "representative" | "guardian" | "counsellor" | "identifier";
+            reasons?: string;
+        };
+        ReferralListView: {
+            /** @description Earliest deadline first */
+            items: components["schemas"]["ListedReferralView"][];
+            nextCursor: string | null;
+        };
+        ReferralNameBody: {
+            /** @enum {string} */
+            kind?: "official" | "known-as" | "former";
+            given?: string;
+            family?: string;
+            full?: string;
+        };
+        ReferralNotificationDto: {
+            /**
+             * Format: uuid
+             * @description A decision, or the outcome of a challenge
+             */
+            recordId: string;
+            /** Format: date */
+            notifiedOn: string;
+        };
+        ReferralNumberBody: {
+            /** @example passport */
+            kind: string;
+            number: string;
+            country?: string;
+            /** Format: date */
+            validUntil?: string;
+        };
+        ReferralOpinionDto: {
+            reasons: string;
+            /** @description Required of a panel: each member who took part */
+            positions?: components["schemas"]["ReferralPositionDto"][];
+            /** @description Required where the keeper enters the written answer of a body without accounts */
+            document?: string;
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
+            step: string;
+            /** @description Required where several bodies could be meant */
+            body?: string;
+            /** @enum {string} */
+            outcome: "positive" | "negative";
+        };
+        ReferralPermitDto: {
+            reasons?: string;
+            /** @enum {string} */
+            event: "requested" | "granted" | "refused" | "ended";
+            /**
+             * Format: date
+             * @description Of a granted permit. Leave it out if the permit does not expire
+             */
+            validUntil?: string;
+        };
+        ReferralPermitView: {
+            /** @enum {string} */
+            status: "none" | "requested" | "valid" | "ended";
+            /** Format: date */
+            validUntil: string | null;
+        };
+        ReferralPlaceDto: {
+            /** @example VN */
+            country: string;
+            /** @example VN-22 */
+            region?: string;
+            /** @enum {string} */
+            stage: "recruitment" | "transit" | "exploitation";
+        };
+        ReferralPositionDto: {
+            member: string;
+            /**
+             * @description `for` supports the person
+             * @enum {string}
+             */
+            vote: "for" | "against" | "abstain";
+            /** @description Required for a dissenting vote */
+            reasons?: string;
+        };
+        ReferralReasonsDto: {
+            reasons: string;
+        };
+        ReferralReceiptListView: {
+            /** @description Newest first */
+            items: components["schemas"]["ReferralReceiptView"][];
+            nextCursor: string | null;
+        };
+        ReferralReceiptView: {
+            /** @enum {string} */
+            kind: "referral" | "anonymous";
+            /** Format: uuid */
+            referralId: string | null;
+            /** @example N-4821-0937-5512 */
+            number: string | null;
+            mechanism: string;
+            /** Format: date-time */
+            submittedAt: string;
+            /**
+             * @description A hint that never refuses a referral
+             * @enum {string}
+             */
+            screeningResult: "strong-signs" | "some-signs" | "none-recorded";
+        };
+        ReferralRecordView: {
+            /** Format: uuid */
+            recordId: string;
+            /** @enum {string} */
+            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts";
+            /** @description The codes and dates that were sent */
+            facts: {
+                [key: string]: unknown;
+            };
+            /** @description Names and free text; null if you may not read them */
+            content: {
+                [key: string]: unknown;
+            } | null;
+            recordedBy: string;
+            organisation: string;
+            role: string;
+            /** Format: date-time */
+            happenedAt: string;
+            /** Format: date-time */
+            recordedAt: string;
+            isRetracted: boolean;
+            mayRetract: boolean;
+        };
+        ReferralReflectionDto: {
+            reasons: string;
+            /**
+             * Format: date
+             * @description The new last day. It cannot shorten the period
+             */
+            through: string;
+        };
+        ReferralReflectionView: {
+            /** @enum {string} */
+            status: "not-offered" | "running" | "ended" | "waived";
+            /**
+             * Format: date
+             * @description The earliest day on which it can end
+             */
+            minimumThrough: string | null;
+            /**
+             * Format: date
+             * @description Its last day; null while it waits for a decision
+             */
+            through: string | null;
+        };
+        ReferralRetractionDto: {
+            reasons: string;
+            /** Format: uuid */
+            recordId: string;
+        };
+        ReferralReviewDecisionDto: {
+            reasons: string;
+            /** @description Required of a panel: each member who took part */
+            positions?: components["schemas"]["ReferralPositionDto"][];
+            /** @description Required where the keeper enters the written answer of a body without accounts */
+            document?: string;
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
+            /**
+             * @description `allowed` sets the refusal aside, and its step is decided again
+             * @enum {string}
+             */
+            outcome: "allowed" | "dismissed";
+            /**
+             * Format: date
+             * @description The day on which the person was notified. It can be recorded later
+             */
+            notifiedOn?: string;
+        };
+        ReferralReviewWindowView: {
+            /**
+             * Format: uuid
+             * @description The refusal or dismissed review that it follows
+             */
+            recordId: string;
+            /**
+             * Format: date
+             * @description null until the person is notified
+             */
+            through: string | null;
+            isOpen: boolean;
+        };
+        ReferralRightsDto: {
+            /** @example 1 */
+            sheetVersion: string;
+            /** @example vi */
+            language: string;
+            understood: boolean;
+        };
+        ReferralScreeningBody: {
+            /** @enum {string} */
+            "deceived-about-work"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "deceived-about-pay"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "deceived-about-conditions"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "deceived-about-status"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "deceived-about-schooling"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "recruited-by-violence"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "abducted-or-sold"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "recruited-through-debt"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "recruited-by-threats"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            poverty?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "family-hardship"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "irregular-at-recruitment"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "beliefs-abused"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "excessive-hours"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "used-for-gain"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "little-pay"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "hazardous-work"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "bad-housing"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "schooling-denied"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "documents-taken"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "debt-bondage"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            confinement?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            violence?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            threats?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "wages-withheld"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "forced-tasks"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            dependency?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "unfamiliar-surroundings"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "irregular-status"?: "yes" | "no" | "unknown";
+            /** @enum {string} */
+            "past-hardship"?: "yes" | "no" | "unknown";
+        };
+        ReferralSearchDto: {
+            /** @description A referral number, a document number, two words of a name, or one with a birth date */
+            text: string;
+        };
+        ReferralStepView: {
+            id: string;
+            /** @enum {string} */
+            status: "waiting" | "open" | "positive" | "negative" | "unreachable" | "not-needed";
+            /** Format: date-time */
+            notBefore: string | null;
+            /** Format: date-time */
+            dueAt: string | null;
+            isOverdue: boolean;
+            /** Format: uuid */
+            decisionId: string | null;
+            /** Format: date-time */
+            decidedAt: string | null;
+            /** Format: date */
+            notifiedOn: string | null;
+            /** @description The bodies that may still decide */
+            decidableBy: string[];
+            missingOpinions: string[];
+            lacksCooperation: boolean;
+        };
+        ReferralView: {
+            /** Format: uuid */
+            referralId: string;
+            /** @example N-4821-0937-5512 */
+            number: string;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+            /** Format: date-time */
+            referredAt: string;
+            /** @enum {string} */
+            referrerKind: "police" | "immigration" | "labour-inspectorate" | "social-services" | "health" | "ngo" | "foreign" | "other";
+            /** @description The next work: a step, `guardian`, `review` or `notification` */
+            dueFor: string | null;
+            /** Format: date-time */
+            dueAt: string | null;
+            isOverdue: boolean;
+            /** @description Your roles on this file */
+            roles: ("identifier" | "representative" | "guardian" | "counsellor" | "monitor" | "dpo")[];
+            /** @description The organisation that keeps the file */
+            keeper: string;
+            /** @description As it was when the person was referred */
+            mechanism: components["schemas"]["MechanismView"];
+            /** @description null for monitors */
+            referrerOrganisation: string | null;
+            /** @description null for monitors */
+            person: components["schemas"]["ReferredPersonView"] | null;
+            /** @enum {string} */
+            status: "referred" | "reasonable-grounds" | "confirmed" | "refused";
+            steps: components["schemas"]["ReferralStepView"][];
+            reflection: components["schemas"]["ReferralReflectionView"];
+            permit: components["schemas"]["ReferralPermitView"];
+            /** @enum {string} */
+            challenge: "none" | "review-pending" | "court-pending" | "exhausted";
+            reviewWindow: components["schemas"]["ReferralReviewWindowView"] | null;
+            pendingChallenges: components["schemas"]["PendingChallengeView"][];
+            /**
+             * Format: date-time
+             * @description Set while a child has no guardian
+             */
+            guardianDueAt: string | null;
+            /** @description The latest of each */
+            consents: components["schemas"]["ReferralConsentView"][];
+            /**
+             * @example [
+             *       "decision-pending",
+             *       "challenge-open",
+             *       "reflection-running"
+             *     ]
+             */
+            closingBlocks: string[];
+            /** Format: date-time */
+            closedAt: string | null;
+            /** Format: date-time */
+            eraseAt: string | null;
+            /**
+             * Format: uuid
+             * @description The file that this referral was attached to
+             */
+            attachedTo: string | null;
+            /** @description Those that you may read, oldest first */
+            records: components["schemas"]["ReferralRecordView"][];
+            /** @description Who is invited. Empty for monitors */
+            access: components["schemas"]["ReferralAccessView"][];
+            /** @description For the keeper’s identifiers */
+            answerLinks?: components["schemas"]["OpenAnswerLinkView"][];
+            /** @description For the keeper’s identifiers: files that may be of the same person */
+            similar?: components["schemas"]["SimilarReferralView"][];
+        };
+        ReferralWhereaboutsDto: {
+            reasons?: string;
+            /** @description false records that the person was found */
+            isMissing: boolean;
+        };
+        ReferredPersonView: {
+            identity: components["schemas"]["ReferralIdentityBody"] | null;
+            /** Format: date-time */
+            encounteredAt: string;
+            /** @enum {string} */
+            ageGroup: "adult" | "child" | "in-doubt";
+            /**
+             * @description As answered on the form
+             * @enum {string}
+             */
+            consent: "given" | "refused" | "unable" | "child";
+            /** @enum {string|null} */
+            gender: "feminine" | "masculine" | "trans-feminine" | "trans-masculine" | "non-conforming" | null;
+            nationalities: string[];
+            language: string | null;
+            interpreterNeeded: boolean | null;
+            exploitationTypes: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
+            places: components["schemas"]["ReferralPlaceDto"][];
+            dependants: number | null;
+            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[] | null;
+            rights: components["schemas"]["ReferralRightsDto"] | null;
+            screening: components["schemas"]["ReferralScreeningBody"];
+            /** @enum {string} */
+            screeningResult: "strong-signs" | "some-signs" | "none-recorded";
+            summary: string | null;
+            /** @enum {string|null} */
+            asylum: "none" | "wish" | "claimed" | "appeal" | "granted" | "refused" | null;
+            isMissing: boolean;
+            /** @description Referred as unable to decide, and no assessment (EV-32) is recorded yet */
+            awaitsCapacityAssessment: boolean;
         };
         RefusalDto: {
             row: number;
@@ -19146,7 +21732,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -19543,6 +22129,17 @@ export interface components {
         SavedMappingsView: {
             items: components["schemas"]["SavedMappingView"][];
         };
+        SavedReferralDraftView: {
+            /** Format: uuid */
+            draftId: string;
+            /** Format: date-time */
+            savedAt: string;
+            /**
+             * Format: date-time
+             * @description It is deleted then, unless it is saved again
+             */
+            keptUntil: string;
+        };
         ScaleDto: {
             min: number;
             max: number;
@@ -19595,7 +22192,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -19698,7 +22295,7 @@ export interface components {
             organisationNames: {
                 [key: string]: string;
             };
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
             issuer: string;
             csrfToken: string;
             keepingKeys: string[];
@@ -19709,6 +22306,17 @@ export interface components {
         };
         SignedOutDto: {
             endSession?: string;
+        };
+        SimilarReferralView: {
+            /** Format: uuid */
+            referralId: string;
+            number: string;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+            /** Format: date-time */
+            referredAt: string;
+            /** @enum {string} */
+            strength: "strong" | "weak";
         };
         SourceListView: {
             items: components["schemas"]["PublisherView"][];
@@ -19820,7 +22428,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -19840,6 +22448,24 @@ export interface components {
             /** @description The case's `marks` (change tokens) as last read. An approval fails with 412 if there is a new one. Refusals skip this check. */
             readMarks?: string[];
         };
+        SubmittedReferralView: {
+            /** @enum {string} */
+            kind: "referral" | "anonymous";
+            /** Format: uuid */
+            referralId: string | null;
+            /** @example N-4821-0937-5512 */
+            number: string | null;
+            mechanism: string;
+            /** Format: date-time */
+            submittedAt: string;
+            /**
+             * @description A hint that never refuses a referral
+             * @enum {string}
+             */
+            screeningResult: "strong-signs" | "some-signs" | "none-recorded";
+            /** @description As you submitted it. Later changes to the file are not shown */
+            form: components["schemas"]["ReferralFormDto"];
+        };
         SubscriberDto: {
             /** @example 0123456789abcdef */
             account: string;
@@ -19855,7 +22481,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info

@@ -16,7 +16,8 @@ export type Place =
   | `report:${string}`
   | `copy:${string}`
   | `journey:${string}`
-  | `request:${string}`;
+  | `request:${string}`
+  | `referral:${string}`;
 
 /** Seals what belongs to one case, with the keys of that case and of its persons. */
 export interface CaseSeal {

@@ -24,7 +24,7 @@ export class KeyHousekeepingService {
     private readonly clock: RetentionClock,
   ) {}
 
-  /** Destroys keys that no case, person, draft or waiting file has claimed for a week: registrations that failed, drafts that are gone. Returns how many. */
+  /** Destroys keys that no case, referral, person, draft or waiting file has claimed for a week: registrations that failed, drafts that are gone. Returns how many. */
   async purgeUnclaimed(): Promise<number> {
     const now = await this.clock.now();
     const [settled, until] = [new Date(now.getTime() - SETTLED_AFTER_MS), new Date(now.getTime() - PURGED_AFTER_MS)];
@@ -36,6 +36,8 @@ export class KeyHousekeepingService {
         `SELECT return_id AS id FROM case_key WHERE return_id = ANY ($1::uuid[])
          UNION ALL SELECT person_ref FROM person WHERE person_ref = ANY ($1::uuid[]) AND erased_at IS NULL
          UNION ALL SELECT key_id FROM draft WHERE key_id = ANY ($1::uuid[])
+         UNION ALL SELECT referral_id FROM referral WHERE referral_id = ANY ($1::uuid[])
+         UNION ALL SELECT draft_id FROM referral_draft WHERE draft_id = ANY ($1::uuid[])
          UNION ALL SELECT job_id FROM job WHERE job_id = ANY ($1::uuid[]) AND status IN ('reading', 'previewed', 'applying')`,
         [page],
       );

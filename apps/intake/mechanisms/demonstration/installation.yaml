@@ -1,0 +1,6 @@
+# The demonstration runs Georgia's mechanism with invented organisations. Law enforcement has no account and answers by link.
+mechanisms:
+  - id: ge
+    use: GE
+    bodies: { state-fund: authority-north, mobile-group: authority-north, permanent-group: authority-north }
+referrers: { ngo-outreach: ngo, labour-inspectorate: labour-inspectorate }

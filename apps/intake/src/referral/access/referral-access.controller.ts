@@ -1,0 +1,44 @@
+import { Body, Controller } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import type { ReferralAnswer } from '../file/referral-files.service.js';
+import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
+import { AnswerLinks } from '../answer-link/answer-links.service.js';
+import { ReferralAnswerLinkDto } from '../answer-link/answer-link.dto.js';
+import { ReferralInvitationDto } from './referral-access.dto.js';
+import { ReferralInvitations } from './referral-access.service.js';
+
+@ApiTags('referrals')
+@Controller('api/referrals/:referralId')
+export class ReferralAccessController {
+  constructor(
+    private readonly invitations: ReferralInvitations,
+    private readonly links: AnswerLinks,
+  ) {}
+
+  @ReferralAction('invitations', 'referral.invite', {
+    summary: 'Gives an account access to this referral',
+    problems: ['separation-of-duties', 'too-many-let-in'],
+  })
+  invite(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralInvitationDto): Promise<ReferralAnswer> {
+    return this.invitations.invite(caller, referralId, dto);
+  }
+
+  @ReferralAction('invitations/end', 'referral.invite', { summary: 'Revokes an account’s access' })
+  end(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralInvitationDto): Promise<ReferralAnswer> {
+    return this.invitations.end(caller, referralId, dto);
+  }
+
+  @ReferralAction('answer-links', 'referral.decide', {
+    summary: 'Creates a link for a body without accounts. The file’s `answerLinks` show it',
+    problems: ['not-your-body', 'separation-of-duties', 'step-not-open'],
+  })
+  createLink(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Body() dto: ReferralAnswerLinkDto,
+  ): Promise<ReferralAnswer> {
+    return this.links.create(caller, referralId, dto);
+  }
+}

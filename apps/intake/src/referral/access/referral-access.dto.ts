@@ -1,0 +1,15 @@
+import { INVITED_AS } from '@safeguard/contracts';
+import { Matches } from 'class-validator';
+import { Field, OneOf, OPTIONAL, Text } from '../fields.dto.js';
+
+export class ReferralInvitationDto {
+  @Field(
+    { description: '`issuer|subject` of the account' },
+    { type: String, example: 'https://id.example|rita' },
+    Matches(/^[\x21-\x7e]{1,150}\|[\x21-\x7e]{1,100}$/),
+  )
+  userId!: string;
+
+  @OneOf(INVITED_AS) role!: string;
+  @Text(4000, OPTIONAL) reasons?: string;
+}

@@ -1,0 +1,83 @@
+import type { AgeGroup, ReferralConsentCode } from '@safeguard/contracts';
+import { durationFor, lastDayOf, latestDay } from '../mechanism/duration.js';
+import type { Circumstances, VaryingDuration } from '../mechanism/duration.js';
+import type { FormFacts } from '../record/file-kinds.js';
+import { isOfKind, recordsOf } from './referral-file.js';
+import type { ReferralFile, ReferralRecord } from './referral-file.js';
+
+type WithRecords = Pick<ReferralFile, 'records'>;
+
+export interface ReferredPerson extends FormFacts {
+  readonly detained: boolean;
+}
+
+const united = <T>(one: readonly T[], other: readonly T[]): T[] => [...new Set([...one, ...other])];
+
+/** A later referral adds to what is known. If it reports a child where the file has an adult, the age is in doubt. */
+const withLaterForm = (known: FormFacts, later: FormFacts): FormFacts => ({
+  ...known,
+  ageGroup: known.ageGroup === 'adult' && later.ageGroup !== 'adult' ? 'in-doubt' : known.ageGroup,
+  gender: known.gender ?? later.gender,
+  language: known.language ?? later.language,
+  nationalities: united(known.nationalities, later.nationalities),
+  exploitationTypes: united(known.exploitationTypes, later.exploitationTypes),
+  places: [
+    ...new Map([...known.places, ...later.places].map((place) => [[place.country, place.region, place.stage].join(), place])).values(),
+  ],
+  urgency: later.urgency ?? known.urgency,
+  screening: { ...known.screening, ...Object.fromEntries(Object.entries(later.screening).filter(([, answer]) => answer === 'yes')) },
+});
+
+function amended(known: FormFacts, record: ReferralRecord): FormFacts {
+  if (isOfKind(record, 'form')) return withLaterForm(known, record.facts);
+  return isOfKind(record, 'details') || isOfKind(record, 'age') ? { ...known, ...record.facts } : known;
+}
+
+/** What is known after each record. A file always begins with its form. */
+function timeline({ records }: WithRecords): { readonly at: Date; readonly facts: FormFacts }[] {
+  let facts = records[0]?.facts as FormFacts;
+  return records.map((record, index) => {
+    if (index > 0) facts = amended(facts, record);
+    return { at: record.recordedAt, facts };
+  });
+}
+
+const isDetained = ({ urgency }: FormFacts): boolean => urgency?.includes('detained') === true;
+
+/** The form with its later corrections. */
+export function personOf(file: WithRecords): ReferredPerson {
+  const facts = timeline(file).at(-1)?.facts as FormFacts;
+  return { ...facts, detained: isDetained(facts) };
+}
+
+/** A person whose age is in doubt is treated as a child. */
+export const countsAsChild = (ageGroup: AgeGroup): boolean => ageGroup !== 'adult';
+
+/** Since when the person has counted as a child without a break; null for an adult. */
+export function childSince(file: WithRecords): Date | null {
+  const all = timeline(file);
+  return all[all.findLastIndex(({ facts }) => !countsAsChild(facts.ageGroup)) + 1]?.at ?? null;
+}
+
+export const circumstancesOf = (facts: FormFacts): Circumstances => ({
+  isChild: countsAsChild(facts.ageGroup),
+  isDetained: isDetained(facts),
+});
+
+/** The last day of a period that protects the person. It is the latest that ever applied, so a change of circumstances never shortens it. */
+export function protectedThrough(file: ReferralFile, start: Date, duration: VaryingDuration): string {
+  const all = timeline(file);
+  const first = Math.max(0, all.findLastIndex(({ at }) => at <= start)); // prettier-ignore
+  const durations = new Set(all.slice(first).map(({ facts }) => durationFor(duration, circumstancesOf(facts))));
+  return latestDay([...durations].map((each) => lastDayOf(start, each, file.mechanism.calendar)));
+}
+
+const latestConsent = (file: WithRecords, code: ReferralConsentCode, recipient?: string): boolean | undefined =>
+  recordsOf(file, 'consent').findLast(
+    // A withdrawal that names no recipient covers all of them.
+    ({ facts }) => facts.code === code && (facts.recipient === undefined || facts.recipient === recipient),
+  )?.facts.given;
+
+/** Withdrawing consent to the referral (CN-08) stops all sharing. */
+export const hasConsent = (file: WithRecords, code: ReferralConsentCode, recipient?: string): boolean =>
+  latestConsent(file, code, recipient) === true && latestConsent(file, 'CN-08') !== false;

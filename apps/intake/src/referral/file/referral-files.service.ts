@@ -1,0 +1,175 @@
+import { Injectable } from '@nestjs/common';
+import type { AlertCode, ReferralRole, ReferralState } from '@safeguard/contracts';
+import { isAllowed } from '@safeguard/identity';
+import type { Act } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
+import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { rolesOnReferral } from '../access/referral-roles.js';
+import { RECORD_KINDS } from '../record/record-kinds.js';
+import type { ContentOf, FactsOf, RecordKind } from '../record/record-kinds.js';
+import { Referral } from '../referral.entity.js';
+import { alertKeyOf, clearedAlert, raisedAlert } from './referral-alerts.js';
+import { closingOf } from './referral-file.js';
+import type { ReferralFile, ReferralRecord } from './referral-file.js';
+import type { ReferralAlert } from './referral-rule.js';
+import { ReferralStore } from './referral-store.service.js';
+import type { ReferralListener, StoredFile } from './referral-store.service.js';
+import { nextRecord, openerOf } from './sealed-records.js';
+import type { Open, ReferralSeal } from './sealed-records.js';
+
+export interface ReferralReading {
+  /** In the system context. */
+  readonly tx: Tx;
+  /** Holds every record: filter with `mayRead` before showing any. */
+  readonly file: ReferralFile;
+  readonly now: Date;
+  /** The caller's roles on this file that allow the action. */
+  readonly roles: readonly ReferralRole[];
+  readonly open: Open;
+}
+
+export interface ReferralAct extends ReferralReading {
+  /** Returns the new record's id. It is stored when the work ends, and `file` does not show it. */
+  readonly add: <Kind extends RecordKind>(kind: Kind, facts: FactsOf<Kind>, content?: ContentOf<Kind>, happenedAt?: Date) => string;
+}
+
+export interface ReferralAnswer {
+  readonly referralId: string;
+  /** The first record that was added, if any. */
+  readonly recordId: string | null;
+  readonly state: ReferralState;
+}
+
+type Work<Result> = (act: ReferralAct) => Result | Promise<Result>;
+/** The work's result is part of the answer only where it is an object. */
+type AnswerWith<Result> = Result extends object ? ReferralAnswer & Result : ReferralAnswer;
+
+/** On a closed file, other actions are refused. These may add only the kinds marked `afterClosing`; a match can always be answered. */
+const AFTER_CLOSING: readonly Act[] = [
+  ...(['referral.link', 'referral.invite', 'referral.retract', 'referral.consent'] as const),
+  ...(['referral.challenge', 'referral.decide', 'referral.erase'] as const),
+];
+
+/** Whoever follows a signed link has no roles. The code that read the link has checked what it allows. */
+const isTrusted = (caller: AccessContext): boolean => caller === SYSTEM || (caller.userId.startsWith('link|') && caller.roles.length === 0);
+
+const notFound = (): Problem => new NotYours('There is no such referral, or you have no access to it.');
+const closed = (): Problem => new Problem('referral-closed', 409, 'This referral is closed. An identifier must reopen it first.');
+
+function authorRole(kind: RecordKind, caller: AccessContext, roles: readonly ReferralRole[]): string {
+  if (isTrusted(caller)) return caller === SYSTEM ? 'system' : 'link';
+  const { addedBy } = RECORD_KINDS[kind];
+  const role = roles.find((each) => addedBy.includes(each));
+  if (role === undefined) throw new Problem('forbidden', 403, `Only these roles may record this: ${addedBy.join(', ')}.`);
+  return role;
+}
+
+/** The frame of every action on a referral: rights, lock, records, derived state, alerts and audit entry in one transaction. */
+@Injectable()
+export class ReferralFiles {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly store: ReferralStore,
+    private readonly vault: IdentityVault,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  /** For an `@Idempotent()` handler. `not-found` 404, `referral-closed` 409. */
+  act<Result>(caller: AccessContext, referralId: string, right: Act, work: Work<Result>): Promise<AnswerWith<Result>> {
+    return this.transactions.answer(caller, (tx) => this.actIn(tx, caller, referralId, right, work));
+  }
+
+  /** The same inside a transaction that runs in the caller's context. `SYSTEM` needs no right and may act on a closed file. */
+  async actIn<Result>(tx: Tx, caller: AccessContext, referralId: string, right: Act, work: Work<Result>): Promise<AnswerWith<Result>> {
+    const added: ReferralRecord[] = [];
+    const { now, state, result } = await asSystem(tx, async () => {
+      const { stored, seal, reading } = await this.enter(tx, caller, referralId, right, { lock: true });
+      const isClosed = caller !== SYSTEM && closingOf(stored.file) !== undefined;
+      if (isClosed && !AFTER_CLOSING.includes(right)) throw closed();
+      const add: ReferralAct['add'] = (kind, facts, content, happenedAt) => {
+        if (isClosed && right !== 'referral.link' && RECORD_KINDS[kind].afterClosing !== true) throw closed();
+        const role = authorRole(kind, caller, reading.roles);
+        const author = { recordedBy: caller.userId, organisation: caller.organisation, role, recordedAt: reading.now };
+        const record = nextRecord([...stored.file.history, ...added], { kind, facts, content, happenedAt }, author, seal);
+        added.push(record);
+        return record.recordId;
+      };
+      const done = await work({ ...reading, add });
+      return { now: reading.now, result: done, state: await this.store.append(tx, stored, added, caller, reading.now) };
+    });
+    const recordIds = added.map(({ recordId }) => recordId);
+    await recordAudit(tx, { action: right, caller, subject: referralId, detail: { recordIds } }, now);
+    return { referralId, recordId: recordIds[0] ?? null, state, ...(typeof result === 'object' ? result : {}) } as AnswerWith<Result>;
+  }
+
+  /** Logs the access. `not-found` 404. */
+  read<View>(
+    caller: AccessContext,
+    referralId: string,
+    right: Act,
+    view: (reading: ReferralReading) => View | Promise<View>,
+  ): Promise<View> {
+    return this.transactions.run(caller, async (tx) => {
+      // Row-level security has its say before the system context is entered.
+      if (!isTrusted(caller) && !(await tx.getRepository(Referral).existsBy({ referralId }))) throw notFound();
+      const result = await asSystem(tx, async () => view((await this.enter(tx, caller, referralId, right)).reading));
+      await recordAudit(tx, { action: right, caller, subject: referralId, detail: {} }, this.clock.now());
+      return result;
+    });
+  }
+
+  /** Without rights check, lock or key. */
+  async load(tx: Tx, referralIds: readonly string[]): Promise<ReferralFile[]> {
+    return (await asSystem(tx, () => this.store.load(tx, referralIds))).map(({ file }) => file);
+  }
+
+  /** The current identity first, then those of attached referrals. Empty where nobody knows who the person is. */
+  identitiesOf(file: ReferralFile): Promise<Identity[]> {
+    return this.store.identitiesOf(file);
+  }
+
+  listen(listener: ReferralListener): void {
+    this.store.listeners.push(listener);
+  }
+
+  /** Raises an alert that no rule clears. */
+  async alert(tx: Tx, file: ReferralFile, alert: ReferralAlert, now: Date): Promise<void> {
+    const invited = await asSystem(tx, () => this.store.invited(tx, file.referralId));
+    await this.outbox.add(tx, [raisedAlert(file, alert, invited, now)]);
+  }
+
+  async clear(tx: Tx, file: ReferralFile, code: AlertCode, subject: string, now: Date): Promise<void> {
+    await this.outbox.add(tx, [clearedAlert(file, alertKeyOf({ code, subject }), now)]);
+  }
+
+  private async enter(
+    tx: Tx,
+    caller: AccessContext,
+    referralId: string,
+    right: Act,
+    options?: { readonly lock: boolean },
+  ): Promise<{ stored: StoredFile; seal: ReferralSeal; reading: ReferralReading }> {
+    const [stored] = await this.store.load(tx, [referralId], options);
+    if (stored === undefined) throw notFound();
+    const invitedAs = (await this.store.invited(tx, referralId)).filter(({ userId }) => userId === caller.userId).map(({ role }) => role);
+    const roles = rolesOnReferral(caller, stored.file.organisation, invitedAs).filter((role) => isAllowed([role], right));
+    if (roles.length === 0 && !isTrusted(caller)) throw notFound();
+    const seal = await this.sealOf(referralId);
+    return { stored, seal, reading: { tx, file: stored.file, now: this.clock.now(), roles, open: openerOf(seal) } };
+  }
+
+  /** Fails only when it is used: reporting a person missing or withdrawing consent must work while the key store is away. */
+  private sealOf(referralId: string): Promise<ReferralSeal> {
+    return this.vault.openCase(referralId).catch((error: unknown) => {
+      const fail = (): never => {
+        throw error;
+      };
+      return { seal: fail, open: fail };
+    });
+  }
+}

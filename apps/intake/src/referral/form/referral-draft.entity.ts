@@ -1,0 +1,20 @@
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+
+/** A referral form that was saved before submission, encrypted with a key of its own. */
+@Entity('referral_draft')
+export class ReferralDraft {
+  @PrimaryColumn('uuid', { name: 'draft_id' })
+  draftId!: string;
+
+  @Column('text', { name: 'user_id' })
+  userId!: string;
+
+  @Column('text')
+  organisation!: string;
+
+  @Column('bytea')
+  sealed!: Buffer;
+
+  @Column('timestamptz', { name: 'saved_at' })
+  savedAt!: Date;
+}

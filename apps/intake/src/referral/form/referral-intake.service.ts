@@ -1,0 +1,155 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { referralNumberOf } from '@safeguard/contracts';
+import type { ReferrerKind } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { asSystem, decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId, NotYours } from '@safeguard/platform';
+import type { PageQuery } from '@safeguard/platform';
+import { LessThan } from 'typeorm';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { recordsOf } from '../file/referral-file.js';
+import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
+import { ReferralStore } from '../file/referral-store.service.js';
+import type { StoredFile } from '../file/referral-store.service.js';
+import { nextRecord, openerOf } from '../file/sealed-records.js';
+import { dayIn } from '../mechanism/duration.js';
+import type { BoundMechanism } from '../mechanism/mechanism.js';
+import { Mechanisms } from '../mechanism/mechanisms.service.js';
+import type { FormFacts } from '../record/file-kinds.js';
+import { refuseFields } from '../record/refuse-fields.service.js';
+import { AnonymousNotification } from '../referral-notification.entity.js';
+import { Referral } from '../referral.entity.js';
+import { readForm } from './read-form.js';
+import type { ReadForm } from './read-form.js';
+import { ReferralDrafts } from './referral-drafts.service.js';
+import type { ReferralFormDto, ReferralReceiptListView, ReferralReceiptView, SubmittedReferralView } from './referral-form.dto.js';
+
+interface Submission extends ReadForm {
+  readonly caller: Caller;
+  readonly mechanism: BoundMechanism;
+  readonly referrerKind: ReferrerKind;
+  readonly shareWithReturn: boolean | undefined;
+  readonly now: Date;
+}
+
+const firstForm = (file: ReferralFile): ReferralRecord<'form'> => recordsOf(file, 'form')[0] as ReferralRecord<'form'>;
+
+const receiptOf = (referralId: string | null, mechanism: BoundMechanism, at: Date, facts: FormFacts): ReferralReceiptView => ({
+  kind: referralId === null ? 'anonymous' : 'referral',
+  referralId,
+  number: referralId === null ? null : referralNumberOf(referralId),
+  mechanism: mechanism.id,
+  submittedAt: at.toISOString(),
+  screeningResult: facts.screeningResult,
+});
+
+const receiptOfFile = (file: ReferralFile): ReferralReceiptView =>
+  receiptOf(file.referralId, file.mechanism, file.referredAt, firstForm(file).facts);
+
+/** Receives referral forms. A referrer sees their own form and its receipt, and nothing that happens to the file afterwards. */
+@Injectable()
+export class ReferralIntake {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly mechanisms: Mechanisms,
+    private readonly store: ReferralStore,
+    private readonly drafts: ReferralDrafts,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  receive(caller: Caller, form: ReferralFormDto): Promise<ReferralReceiptView> {
+    return this.transactions.answer(caller, (tx) => this.submit(tx, caller, form));
+  }
+
+  /** `tx` must run in the caller's context. `no-mechanism` 409, `invalid-fields` 422. */
+  async submit(
+    tx: Tx,
+    caller: Caller,
+    form: ReferralFormDto,
+    given: { readonly referrerKind?: ReferrerKind } = {},
+  ): Promise<ReferralReceiptView> {
+    const now = this.clock.now();
+    const mechanism = this.mechanisms.chosen(form.mechanism);
+    const read = readForm(form, now);
+    refuseFields(read.problems);
+    const referrerKind = given.referrerKind ?? this.mechanisms.referrerKindOf(caller);
+    const submission = { ...read, caller, mechanism, referrerKind, shareWithReturn: form.shareWithReturn, now };
+    const referralId = read.facts.consent === 'refused' ? null : newId();
+    await asSystem(tx, () => (referralId === null ? this.notify(tx, submission) : this.openFile(tx, referralId, submission)));
+    if (form.draftId !== undefined) await this.drafts.removeIn(tx, form.draftId);
+    await recordAudit(
+      tx,
+      { action: 'referral.submit', caller, subject: referralId ?? 'anonymous', detail: { mechanism: mechanism.id } },
+      now,
+    );
+    return receiptOf(referralId, mechanism, now, read.facts);
+  }
+
+  async receipts(caller: Caller, { limit = 50, cursor }: PageQuery): Promise<ReferralReceiptListView> {
+    const before = decodeId(cursor);
+    const where = {
+      referredBy: caller.userId,
+      referrerOrganisation: caller.organisation,
+      ...(before !== null && { referralId: LessThan(before) }),
+    };
+    const files = await this.transactions.run(caller, (tx) =>
+      asSystem(tx, async () => {
+        const rows = await tx.getRepository(Referral).find({ where, order: { referralId: 'DESC' }, take: limit + 1 });
+        return this.store.load(tx, rows.map(({ referralId }) => referralId)); // prettier-ignore
+      }),
+    );
+    const items = files.toReversed().map(({ file }) => receiptOfFile(file));
+    return { items: items.slice(0, limit), nextCursor: items.length > limit ? encodeCursor([items[limit - 1]?.referralId ?? '']) : null };
+  }
+
+  /** `not-found` 404. */
+  submitted(caller: Caller, referralId: string): Promise<SubmittedReferralView> {
+    return this.transactions.run(caller, async (tx) => {
+      const file = (await asSystem(tx, () => this.store.load(tx, [referralId])))[0]?.file;
+      if (file?.referredBy !== caller.userId || file.referrerOrganisation !== caller.organisation)
+        throw new NotYours('You have submitted no such referral.');
+      await recordAudit(tx, { action: 'referral.read', caller, subject: referralId, detail: { part: 'own-form' } }, this.clock.now());
+      const record = firstForm(file);
+      const fields = Object.entries({ ...record.facts, ...openerOf(await this.vault.openCase(referralId))(record) });
+      const form = Object.fromEntries(fields.filter(([name, value]) => value !== null && name !== 'screeningResult'));
+      return { ...receiptOfFile(file), form };
+    });
+  }
+
+  private async notify(tx: Tx, { facts, mechanism, referrerKind, now }: Submission): Promise<void> {
+    const day = dayIn(now, mechanism.calendar.timeZone);
+    await tx.getRepository(AnonymousNotification).insert({
+      // Random: an id that holds the time would point to the referrer's audit entry.
+      notificationId: randomUUID(),
+      organisation: mechanism.keeper,
+      mechanism: mechanism.id,
+      quarter: `${day.slice(0, 4)}-Q${String(Math.ceil(Number(day.slice(5, 7)) / 3))}`,
+      referrerKind,
+      gender: facts.gender,
+      nationalities: [...facts.nationalities],
+      exploitationTypes: [...facts.exploitationTypes],
+    });
+  }
+
+  private async openFile(tx: Tx, referralId: string, submission: Submission): Promise<void> {
+    const { caller, mechanism, referrerKind, facts, content, shareWithReturn, now } = submission;
+    const seal = await this.vault.vaultOf(referralId);
+    await this.mechanisms.store(tx, mechanism);
+    await tx.getRepository(Referral).insert({
+      ...{ referralId, organisation: mechanism.keeper, mechanism: mechanism.id, mechanismDigest: mechanism.digest },
+      ...{ referredBy: caller.userId, referrerOrganisation: caller.organisation, referrerKind, referredAt: now },
+    });
+    const author = { recordedBy: caller.userId, organisation: caller.organisation, role: caller.roles[0] ?? 'system', recordedAt: now };
+    const records: ReferralRecord[] = [nextRecord([], { kind: 'form', facts, content }, author, seal)];
+    if (facts.consent === 'given') {
+      records.push(nextRecord(records, { kind: 'consent', facts: { code: 'CN-08', given: true } }, author));
+      if (shareWithReturn !== undefined)
+        records.push(nextRecord(records, { kind: 'consent', facts: { code: 'CN-09', given: shareWithReturn } }, author));
+    }
+    const [empty] = await this.store.load(tx, [referralId]);
+    await this.store.append(tx, empty as StoredFile, records, caller, now);
+  }
+}

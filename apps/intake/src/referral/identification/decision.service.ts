@@ -1,0 +1,90 @@
+import { Injectable } from '@nestjs/common';
+import type { Caller } from '@safeguard/identity';
+import { FieldProblems, Problem } from '@safeguard/platform';
+import { countsAsChild, personOf } from '../file/person.js';
+import { closingOf, recordsOf } from '../file/referral-file.js';
+import { ReferralFiles } from '../file/referral-files.service.js';
+import type { ReferralAct, ReferralAnswer } from '../file/referral-files.service.js';
+import { dayIn, latestDay } from '../mechanism/duration.js';
+import { problemIf } from '../record/record-times.js';
+import { refuseFields } from '../record/refuse-fields.service.js';
+import { answeringFor, answerStep, notificationProblems, stepNamed } from './body-answers.service.js';
+import { isOneOf } from './decision.queries.js';
+import type { ReferralDecisionDto, ReferralNotificationDto, ReferralOpinionDto, ReferralReflectionDto } from './identification.dto.js';
+import { identificationOf } from './identification.js';
+
+/** `separation-of-duties` 403 if the caller referred the person or is one of `deciders`. */
+export async function refuseInvolved({ tx, file }: ReferralAct, caller: Caller, deciders: readonly string[] = []): Promise<void> {
+  if (await isOneOf(tx, caller.userId, [file.referredBy]))
+    throw new Problem('separation-of-duties', 403, 'You referred this person, so another identifier must decide.', {
+      refusals: ['referrer'],
+    });
+  if (await isOneOf(tx, caller.userId, deciders))
+    throw new Problem('separation-of-duties', 403, 'You recorded the refusal, so another identifier must review it.', {
+      refusals: ['decider'],
+    });
+}
+
+/** Decisions on the steps of a mechanism, and the reflection period. */
+@Injectable()
+export class ReferralDecisions {
+  constructor(private readonly files: ReferralFiles) {}
+
+  decide(caller: Caller, referralId: string, dto: ReferralDecisionDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', async (act) => {
+      const { step } = stepNamed(act.file, dto.step);
+      const answering = answeringFor(act.file.mechanism, step.by, dto.body, caller.organisation);
+      await refuseInvolved(act, caller);
+      answerStep(act, 'decision', answering, dto);
+    });
+  }
+
+  giveOpinion(caller: Caller, referralId: string, dto: ReferralOpinionDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', (act) => {
+      const { consults = [] } = stepNamed(act.file, dto.step).step;
+      answerStep(act, 'opinion', answeringFor(act.file.mechanism, consults, dto.body, caller.organisation), dto);
+    });
+  }
+
+  notify(caller: Caller, referralId: string, { recordId, notifiedOn }: ReferralNotificationDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.record', (act) => {
+      const decisions = [...recordsOf(act.file, 'decision'), ...recordsOf(act.file, 'challenge-outcome')];
+      const decision = decisions.find((each) => each.recordId === recordId);
+      if (decision === undefined) throw new FieldProblems(problemIf(true, 'recordId', 'is-in', 'must be a decision of this referral'));
+      refuseFields(notificationProblems(notifiedOn, decision.happenedAt, act));
+      act.add('notification', { recordId, notifiedOn });
+    });
+  }
+
+  reopen(caller: Caller, referralId: string, reasons: string): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', ({ file, now, add }) => {
+      if (identificationOf(file, now).status !== 'refused') {
+        const fix = closingOf(file) === undefined ? '' : ' To open this file again, retract its closing.';
+        throw new Problem('not-refused', 409, `Only a refusal can be reopened on new facts.${fix}`);
+      }
+      add('reopening', {}, { reasons });
+    });
+  }
+
+  extendReflection(caller: Caller, referralId: string, { through, reasons }: ReferralReflectionDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', ({ file, now, add }) => {
+      const today = dayIn(now, file.mechanism.calendar.timeZone);
+      const earliest = latestDay([today, identificationOf(file, now).reflection.minimumThrough ?? today]);
+      refuseFields(problemIf(through < earliest, 'through', 'too-early', `must be ${earliest} or later: the period is never shortened`));
+      add('reflection', { through }, { reasons });
+    });
+  }
+
+  waiveReflection(caller: Caller, referralId: string, reasons: string): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.consent', ({ file, now, add }) => {
+      if (countsAsChild(personOf(file).ageGroup)) throw new Problem('not-waivable', 409, 'A child cannot waive the reflection period.');
+      if (identificationOf(file, now).reflection.status !== 'running')
+        throw new Problem('not-waivable', 409, 'No reflection period is running.');
+      add('reflection-waiver', {}, { reasons });
+    });
+  }
+
+  undertake(caller: Caller, referralId: string, reasons: string): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', ({ add }) => add('undertaking', {}, { reasons }));
+  }
+}

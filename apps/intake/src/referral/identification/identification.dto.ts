@@ -1,0 +1,68 @@
+import { Day, Flag, Instant, OneOf, OPTIONAL, Parts, ReasonsText, ReferralReasonsDto, Text, Uuid } from '../fields.dto.js';
+import { CHALLENGE_OUTCOMES, CHALLENGE_TYPES, OUTCOMES, VOTES } from './identification-kinds.js';
+import type { Outcome, Vote } from './identification-kinds.js';
+
+const WHEN = { optional: true, description: 'When it happened; now if left out' } as const;
+const NOTIFIED = { optional: true, description: 'The day on which the person was notified. It can be recorded later' } as const;
+
+export class ReferralPositionDto {
+  @Text(200) member!: string;
+  @OneOf(VOTES, { description: '`for` supports the person' }) vote!: Vote;
+  @Text(4000, { optional: true, description: 'Required for a dissenting vote' }) reasons?: string;
+}
+
+export class ReferralBodyAnswerDto extends ReferralReasonsDto {
+  @Parts(ReferralPositionDto, 25, { optional: true, description: 'Required of a panel: each member who took part' })
+  positions?: ReferralPositionDto[];
+
+  @Text(200, { optional: true, description: 'Required where the keeper enters the written answer of a body without accounts' })
+  document?: string;
+
+  @Instant(WHEN) happenedAt?: string;
+}
+
+export class ReferralOpinionDto extends ReferralBodyAnswerDto {
+  @Text(40) step!: string;
+  @Text(40, { optional: true, description: 'Required where several bodies could be meant' }) body?: string;
+  @OneOf(OUTCOMES) outcome!: Outcome;
+}
+
+export class ReferralDecisionDto extends ReferralOpinionDto {
+  @Day(NOTIFIED) notifiedOn?: string;
+}
+
+export class ReferralReviewDecisionDto extends ReferralBodyAnswerDto {
+  @OneOf(['allowed', 'dismissed'], { description: '`allowed` sets the refusal aside, and its step is decided again' })
+  outcome!: 'allowed' | 'dismissed';
+
+  @Day(NOTIFIED) notifiedOn?: string;
+}
+
+export class ReferralNotificationDto {
+  @Uuid({ description: 'A decision, or the outcome of a challenge' }) recordId!: string;
+  @Day() notifiedOn!: string;
+}
+
+export class ReferralChallengeDto extends ReferralReasonsDto {
+  @OneOf(CHALLENGE_TYPES) type!: (typeof CHALLENGE_TYPES)[number];
+  @Instant(WHEN) happenedAt?: string;
+}
+
+export class ReferralChallengeOutcomeDto extends ReferralReasonsDto {
+  @Uuid() challengeId!: string;
+
+  @OneOf(CHALLENGE_OUTCOMES, { description: 'For a review only `withdrawn`: its decision has its own route' })
+  outcome!: (typeof CHALLENGE_OUTCOMES)[number];
+
+  @Text(200, { optional: true, description: 'The reference of the judgment. Required unless it was withdrawn' }) document?: string;
+  @Instant(WHEN) happenedAt?: string;
+}
+
+export class ReferralReflectionDto extends ReferralReasonsDto {
+  @Day({ description: 'The new last day. It cannot shorten the period' }) through!: string;
+}
+
+export class ReferralCooperationDto {
+  @Flag({ description: 'Whether the person has given a statement to investigators' }) given!: boolean;
+  @ReasonsText(OPTIONAL) reasons?: string;
+}

@@ -1,0 +1,36 @@
+import type { ReferralState } from '@safeguard/contracts';
+import { closingOf } from '../file/referral-file.js';
+import type { ReferralFile } from '../file/referral-file.js';
+import { challengesOf } from './challenge.js';
+import type { Challenges } from './challenge.js';
+import { permitOf } from './permit.js';
+import type { Permit } from './permit.js';
+import { reflectionOf } from './reflection.js';
+import type { Reflection } from './reflection.js';
+import { roundsOf } from './steps.js';
+import type { Round } from './steps.js';
+
+export interface Identification extends Pick<Round, 'status' | 'decision' | 'steps'>, Challenges {
+  readonly state: ReferralState;
+  /** The referral, or the latest reopening. */
+  readonly roundStartedAt: Date;
+  readonly reflection: Reflection;
+  readonly permit: Permit;
+}
+
+/** Where a file stands at an instant. It follows from the records and the mechanism's description alone. */
+export function identificationOf(file: ReferralFile, now: Date): Identification {
+  const rounds = roundsOf(file);
+  const round = rounds.at(-1) as Round;
+  const { status, decision, steps } = round;
+  const challenges = challengesOf(file, round, now);
+  const isContested = status === 'refused' && ['review-pending', 'court-pending'].includes(challenges.challenge);
+  const openState = isContested ? 'contested' : status;
+  return {
+    ...{ status, decision, steps, ...challenges },
+    state: closingOf(file) === undefined ? openState : 'closed',
+    roundStartedAt: round.startedAt,
+    reflection: reflectionOf(file, rounds, now),
+    permit: permitOf(file, rounds, now),
+  };
+}

@@ -1,0 +1,144 @@
+import { circumstancesOf, personOf } from '../file/person.js';
+import { latestOf, recordsOf } from '../file/referral-file.js';
+import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
+import { deadlineOf, durationFor } from '../mechanism/duration.js';
+import type { VaryingDuration } from '../mechanism/duration.js';
+import { REFERRAL } from '../mechanism/mechanism.js';
+import type { Step } from '../mechanism/mechanism.js';
+
+/** `not-needed`: open, but the status was settled without it. */
+export const STEP_STATUSES = ['waiting', 'open', 'positive', 'negative', 'unreachable', 'not-needed'] as const;
+export const IDENTIFICATION_STATUSES = ['referred', 'reasonable-grounds', 'confirmed', 'refused'] as const;
+
+type Decision = ReferralRecord<'decision'>;
+
+export interface StepState {
+  readonly step: Step;
+  readonly status: (typeof STEP_STATUSES)[number];
+  readonly openedAt: Date | null;
+  readonly notBefore: Date | null;
+  readonly dueAt: Date | null;
+  /** When it was decided, or no longer could or needed to be. */
+  readonly endedAt: Date | null;
+  /** The first positive decision, or else the latest negative one. */
+  readonly decision: Decision | undefined;
+  /** The bodies that may still decide. */
+  readonly decidableBy: readonly string[];
+  readonly missingOpinions: readonly string[];
+  readonly lacksCooperation: boolean;
+}
+
+/** Identification from the referral or from a reopening. */
+export interface Round {
+  readonly startedAt: Date;
+  readonly records: readonly ReferralRecord[];
+  /** The latest challenge that succeeded. It sets aside the refusals before it. */
+  readonly setAside: ReferralRecord | undefined;
+  readonly steps: readonly StepState[];
+  readonly status: (typeof IDENTIFICATION_STATUSES)[number];
+  /** The decision behind the status. */
+  readonly decision: Decision | undefined;
+}
+
+type Context = Pick<Round, 'startedAt' | 'records' | 'setAside'> & { readonly file: ReferralFile };
+
+function decisionsOn(step: Step, context: Context): Decision[] {
+  const isSetAside = ({ facts, position }: Decision): boolean =>
+    facts.outcome === 'negative' && position < (context.setAside?.position ?? 0);
+  return recordsOf(context, 'decision').filter((decision) => decision.facts.step === step.id && !isSetAside(decision));
+}
+
+function startedStep(step: Step, openedAt: Date, context: Context): Omit<StepState, 'missingOpinions' | 'lacksCooperation'> {
+  const { file, setAside } = context;
+  const after = (start: Date, duration: VaryingDuration | undefined): Date | null =>
+    duration === undefined ? null : deadlineOf(start, durationFor(duration, circumstancesOf(personOf(file))), file.mechanism.calendar);
+  const decisions = decisionsOn(step, context);
+  const decision = decisions.find(({ facts }) => facts.outcome === 'positive') ?? decisions.at(-1);
+  const restartedAt = setAside !== undefined && setAside.happenedAt > openedAt ? setAside.happenedAt : openedAt;
+  return {
+    step,
+    status: decision?.facts.outcome ?? 'open',
+    openedAt,
+    notBefore: after(openedAt, step.notBefore),
+    dueAt: after(restartedAt, step.within),
+    endedAt: decision?.happenedAt ?? null,
+    decision,
+    decidableBy: decision?.facts.source === 'silence' ? [] : step.by.filter((body) => !decisions.some(({ facts }) => facts.body === body)),
+  };
+}
+
+function stateOf(step: Step, context: Context): StepState {
+  const { file } = context;
+  const earlier = file.mechanism.description.steps.find(({ id }) => id === step.after);
+  const before = earlier === undefined ? undefined : stateOf(earlier, context);
+  const opinions = recordsOf(context, 'opinion').filter(({ facts }) => facts.step === step.id);
+  const conditions = {
+    missingOpinions: (step.consults ?? []).filter((body) => !opinions.some(({ facts }) => facts.body === body)),
+    lacksCooperation: step.needsCooperation === true && latestOf(file, 'cooperation')?.facts.given !== true,
+  };
+  if (before === undefined || before.status === 'positive')
+    return { ...startedStep(step, before?.endedAt ?? context.startedAt, context), ...conditions };
+  const status = before.endedAt === null ? 'waiting' : 'unreachable';
+  return {
+    step,
+    status,
+    openedAt: null,
+    notBefore: null,
+    dueAt: null,
+    endedAt: before.endedAt,
+    decision: undefined,
+    decidableBy: [],
+    ...conditions,
+  };
+}
+
+function statusOf(steps: readonly StepState[]): Pick<Round, 'status' | 'decision'> {
+  const giving = (gives: Step['gives']): Decision | undefined =>
+    steps.find(({ step, status }) => step.gives === gives && status === 'positive')?.decision;
+  const confirmation = giving('confirmed');
+  if (confirmation !== undefined) return { status: 'confirmed', decision: confirmation };
+  const refusals = steps.flatMap(({ step, status, decision }) =>
+    step.gives !== undefined && status === 'negative' ? (decision ?? []) : [],
+  );
+  if (refusals.length > 0) return { status: 'refused', decision: refusals.toSorted((a, b) => a.position - b.position).at(-1) };
+  const grounds = giving('reasonable-grounds');
+  return { status: grounds === undefined ? 'referred' : 'reasonable-grounds', decision: grounds };
+}
+
+function follows(step: Step, earlierId: string | undefined, steps: readonly Step[]): boolean {
+  const before = steps.find(({ id }) => id === step.after);
+  return step.after !== REFERRAL && before !== undefined && (before.id === earlierId || follows(before, earlierId, steps));
+}
+
+function roundOf(file: ReferralFile, startedAt: Date, records: readonly ReferralRecord[]): Round {
+  const setAside = recordsOf({ records }, 'challenge-outcome').findLast(({ facts }) => facts.outcome === 'allowed');
+  const { steps: described } = file.mechanism.description;
+  const steps = described.map((step) => stateOf(step, { file, startedAt, records, setAside }));
+  const { status, decision } = statusOf(steps);
+  const isSettled = status === 'confirmed' || status === 'refused';
+  // A step that comes after the confirmation, such as a permit, is still due.
+  const isNeeded = ({ step, endedAt }: StepState): boolean =>
+    !isSettled || endedAt !== null || follows(step, decision?.facts.step, described);
+  const settled = steps.map((state): StepState =>
+    isNeeded(state) ? state : { ...state, status: 'not-needed', dueAt: null, endedAt: decision?.happenedAt ?? null },
+  );
+  return { startedAt, records, setAside, steps: settled, status, decision };
+}
+
+/** Oldest first. There is always one. */
+export function roundsOf(file: ReferralFile): Round[] {
+  const starts = [{ position: 0, happenedAt: file.referredAt }, ...recordsOf(file, 'reopening')];
+  return starts.map((start, index) => {
+    const end = starts[index + 1]?.position ?? Infinity;
+    return roundOf(file, start.happenedAt, file.records.filter(({ position }) => position > start.position && position < end)); // prettier-ignore
+  });
+}
+
+export const currentRound = (file: ReferralFile): Round => roundsOf(file).at(-1) as Round;
+
+/** The first step that the mechanism grants because its deadline has passed without a decision. */
+export const silentStep = (file: ReferralFile, now: Date): (StepState & { readonly dueAt: Date }) | undefined =>
+  currentRound(file).steps.find(
+    (state): state is StepState & { dueAt: Date } =>
+      state.status === 'open' && state.step.onSilence === 'grant' && state.dueAt !== null && state.dueAt <= now,
+  );

@@ -1,0 +1,15 @@
+import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
+
+/** Locks referrals whose time has come, passing over those that somebody is working on. */
+export const takeDueReferrals = (
+  tx: Tx,
+  column: 'next_change_at' | 'erase_at',
+  now: Date,
+  { limit, except }: Portion,
+): Promise<{ caseRef: string }[]> =>
+  tx.query(
+    `SELECT referral_id AS "caseRef" FROM referral
+      WHERE ${column} <= $1 AND referral_id <> ALL ($3) ORDER BY ${column} LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED`,
+    [now, limit, except],
+  );

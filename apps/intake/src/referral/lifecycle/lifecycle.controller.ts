@@ -1,0 +1,43 @@
+import { Body, Controller } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import type { ReferralAnswer } from '../file/referral-files.service.js';
+import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
+import { ReferralReasonsDto } from '../fields.dto.js';
+import { ReferralAttachmentDto, ReferralRetractionDto } from './lifecycle.dto.js';
+import { ReferralLifecycle } from './lifecycle.service.js';
+
+@ApiTags('referrals')
+@Controller('api/referrals/:referralId')
+export class ReferralLifecycleController {
+  constructor(private readonly lifecycle: ReferralLifecycle) {}
+
+  @ReferralAction('retractions', 'referral.retract', {
+    summary: 'Retracts a record that was made by mistake',
+    problems: ['not-retractable'],
+  })
+  retract(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralRetractionDto): Promise<ReferralAnswer> {
+    return this.lifecycle.retract(caller, referralId, dto);
+  }
+
+  @ReferralAction('attachments', 'referral.close', {
+    summary: 'Attaches a second referral of the same person to this file',
+    problems: ['not-attachable'],
+  })
+  attach(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralAttachmentDto): Promise<ReferralAnswer> {
+    return this.lifecycle.attach(caller, referralId, dto);
+  }
+
+  @ReferralAction('closing', 'referral.close', {
+    summary: 'Closes the file. It is erased when the retention period ends',
+    problems: ['referral-not-closable'],
+  })
+  close(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Body() { reasons }: ReferralReasonsDto,
+  ): Promise<ReferralAnswer> {
+    return this.lifecycle.close(caller, referralId, reasons);
+  }
+}

@@ -1,0 +1,96 @@
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { isDay, USUAL_CALENDAR } from '@safeguard/contracts';
+import type { ReferrerKind } from '@safeguard/contracts';
+import { decodeText } from '@safeguard/uploads';
+import { checkedYaml, FaultyFile, shippedFile } from './checked-yaml.js';
+import type { Fault } from './checked-yaml.js';
+import type { BoundMechanism, Mechanism } from './mechanism.js';
+import { readMechanism } from './read-mechanism.js';
+
+interface Entry {
+  readonly id: string;
+  readonly title?: string;
+  readonly use: string;
+  readonly bodies: Readonly<Record<string, string>>;
+  readonly weekend?: readonly number[];
+  readonly holidays?: readonly string[];
+}
+
+interface InstallationFile {
+  readonly mechanisms: readonly Entry[];
+  readonly referrers?: Readonly<Record<string, ReferrerKind>>;
+}
+
+export interface Installation {
+  readonly mechanisms: readonly BoundMechanism[];
+  /** By organisation. */
+  readonly referrers: ReadonlyMap<string, ReferrerKind>;
+}
+
+async function textOf(file: string): Promise<string> {
+  let text = '';
+  try {
+    for await (const piece of decodeText(createReadStream(file))) text += piece;
+  } catch (error) {
+    const cause =
+      (error as NodeJS.ErrnoException).syscall === undefined ? 'its encoding is unclear; save it as UTF-8' : (error as Error).message;
+    throw new FaultyFile(`${file}: cannot be read: ${cause}`);
+  }
+  return text;
+}
+
+function entryFaults({ bodies, holidays = [] }: Entry, description: Mechanism): Fault[] {
+  const known = Object.keys(description.bodies);
+  return [
+    ...Object.keys(bodies)
+      .filter((body) => !known.includes(body))
+      .map((body) => ({ path: ['bodies', body], cause: `is not a body of this mechanism; use ${known.join(', ')}` })),
+    ...(Object.hasOwn(bodies, description.keeper)
+      ? []
+      : [{ path: ['bodies'], cause: `must name the organisation of the keeper, ${description.keeper}` }]),
+    ...holidays.flatMap((day, index) => (isDay(day) ? [] : [{ path: ['holidays', index], cause: 'must be a day written as YYYY-MM-DD' }])),
+  ];
+}
+
+const bound = ({ id, title, bodies, weekend, holidays }: Entry, description: Mechanism): BoundMechanism => ({
+  id,
+  title: title ?? description.title ?? description.state,
+  digest: createHash('sha256').update(JSON.stringify(description)).digest('hex'),
+  description,
+  keeper: bodies[description.keeper] as string,
+  organisations: new Map(Object.entries(bodies)),
+  calendar: { timeZone: description.timeZone, weekend: weekend ?? USUAL_CALENDAR.weekend, holidays: holidays ?? [] },
+});
+
+/** Reads `installation.yaml` and the mechanisms that it names. Throws `FaultyFile`. */
+export async function loadInstallation(folder: string): Promise<Installation> {
+  const file = join(folder, 'installation.yaml');
+  if (!existsSync(file)) throw new FaultyFile(`${file} does not exist. Create it, or unset INTAKE_REFERRAL_FOLDER.`);
+  const { content, refuse } = checkedYaml<InstallationFile>(file, await textOf(file), 'installation.schema.json');
+  const mechanisms: BoundMechanism[] = [];
+  for (const [index, entry] of content.mechanisms.entries()) {
+    const refuseEntry = (faults: readonly Fault[]): void => {
+      refuse(faults.map(({ path, cause }) => ({ path: ['mechanisms', index, ...path], cause })));
+    };
+    const used = /\.ya?ml$/.test(entry.use) ? join(folder, entry.use) : fileURLToPath(shippedFile(`${entry.use}.yaml`));
+    if (!existsSync(used)) refuseEntry([{ path: ['use'], cause: `names ${used}, which does not exist` }]);
+    if (mechanisms.some(({ id }) => id === entry.id)) refuseEntry([{ path: ['id'], cause: 'is used by an earlier mechanism' }]);
+    const description = readMechanism(used, await textOf(used));
+    refuseEntry(entryFaults(entry, description));
+    mechanisms.push(bound(entry, description));
+  }
+  const referrers = Object.entries(content.referrers ?? {});
+  const mayRefer = (kind: ReferrerKind): boolean => mechanisms.some(({ description }) => description.referrers.includes(kind));
+  refuse(
+    referrers
+      .filter(([, kind]) => !mayRefer(kind))
+      .map(([organisation, kind]) => ({
+        path: ['referrers', organisation],
+        cause: `is ${kind}, which no mechanism lists under "referrers"`,
+      })),
+  );
+  return { mechanisms, referrers: new Map(referrers) };
+}

@@ -1,0 +1,11 @@
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+
+/** A description that referrals were opened under. They keep it when the installation's file changes. */
+@Entity('referral_mechanism')
+export class StoredMechanism {
+  @PrimaryColumn('text')
+  digest!: string;
+
+  @Column('jsonb')
+  description!: object;
+}

@@ -1,0 +1,127 @@
+import { Injectable } from '@nestjs/common';
+import { caseNumberDigits, referralNumberOf } from '@safeguard/contracts';
+import { isAllowed } from '@safeguard/identity';
+import type { Act, Caller } from '@safeguard/identity';
+import { asSystem, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { compareIdentities } from '../../person/identity/match.js';
+import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { AnswerLinks } from '../answer-link/answer-links.service.js';
+import { openLinks } from '../answer-link/open-links.js';
+import { closingOf } from '../file/referral-file.js';
+import type { ReferralFile } from '../file/referral-file.js';
+import { ReferralFiles } from '../file/referral-files.service.js';
+import type { ReferralReading } from '../file/referral-files.service.js';
+import { ReferralStore } from '../file/referral-store.service.js';
+import { identitiesIn, openerOf } from '../file/sealed-records.js';
+import { identificationOf } from '../identification/identification.js';
+import { findReferrals, queuePage, similarReferrals, visibleAmong } from './queue.queries.js';
+import type { QueueRow } from './queue.queries.js';
+import type { ListedReferralView, ReferralListView, ReferralQueueQuery, ReferralView, SimilarReferralView } from './referral-view.dto.js';
+import { isoOrNull, referralView } from './referral-view.js';
+
+const MOST_FOUND = 50;
+const MOST_SIMILAR = 20;
+
+function nameOf(identity: Identity | undefined): string | null {
+  const [name] = identity?.names ?? [];
+  return name === undefined ? null : (name.full ?? [name.given, name.family].filter(Boolean).join(' '));
+}
+
+/** The queue, the search and the view of one file. */
+@Injectable()
+export class ReferralReader {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly files: ReferralFiles,
+    private readonly store: ReferralStore,
+    private readonly links: AnswerLinks,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  queue(caller: Caller, { state, names, limit = 50, cursor }: ReferralQueueQuery): Promise<ReferralListView> {
+    const after = cursor === undefined ? undefined : decodePosition(cursor);
+    return this.transactions.run(caller, async (tx) => {
+      const rows = await queuePage(tx, caller, { state, after, limit: limit + 1 });
+      const last = rows.length > limit ? rows[limit - 1] : undefined;
+      const withNames = names === true && isAllowed(caller.roles, 'referral.search');
+      return {
+        items: await this.listed(tx, caller, rows.slice(0, limit), withNames ? 'referral.read' : undefined),
+        nextCursor: last === undefined ? null : encodeCursor([last.queueAt.toISOString(), last.referralId]),
+      };
+    });
+  }
+
+  /** Finds only the files that the caller may open. */
+  search(caller: Caller, text: string): Promise<ReferralListView> {
+    const digits = caseNumberDigits(text.trim().replace(/^n/i, ''));
+    return this.transactions.run(caller, async (tx) => {
+      const found = await asSystem(tx, () => findReferrals(tx, this.vault.queryTokens(text), digits));
+      return { items: await this.listed(tx, caller, await visibleAmong(tx, found, MOST_FOUND), 'referral.search'), nextCursor: null };
+    });
+  }
+
+  view(caller: Caller, referralId: string): Promise<ReferralView> {
+    return this.files.read(caller, referralId, 'referral.read', async (reading) => {
+      const { tx, file, now, roles, open } = reading;
+      const invited = roles.includes('monitor') ? [] : await this.store.invited(tx, referralId);
+      const view = {
+        ...referralView(file, { organisation: caller.organisation, roles }, open, now),
+        access: invited.map(({ userId, role, grantedAt }) => ({ userId, role, grantedAt: grantedAt.toISOString() })),
+      };
+      if (!roles.includes('identifier') || caller.organisation !== file.organisation) return view;
+      const answerLinks = openLinks(file, now)
+        .filter(({ recordedBy }) => recordedBy === caller.userId || caller.userId !== file.referredBy)
+        .map(({ recordId, facts }) => ({ recordId, ...facts, path: this.links.pathOf({ referralId, linkId: recordId }) }));
+      return { ...view, answerLinks, similar: await this.similarTo(reading) };
+    });
+  }
+
+  /** `loggedAs`: names are shown, and this action is logged for each file. */
+  private async listed(tx: Tx, caller: Caller, rows: readonly QueueRow[], loggedAs: Act | undefined): Promise<ListedReferralView[]> {
+    const now = this.clock.now();
+    const referralIds = rows.map(({ referralId }) => referralId);
+    let identities: ReadonlyMap<string, Identity[]> = new Map();
+    if (loggedAs !== undefined) {
+      identities = await this.identities(await this.files.load(tx, referralIds));
+      await recordAudit(tx, referralIds.map((subject) => ({ action: loggedAs, caller, subject, detail: { part: 'name' } })), now); // prettier-ignore
+    }
+    return rows.map(({ queueAt: _, referredAt, dueAt, urgency, ...row }) => ({
+      ...row,
+      number: referralNumberOf(row.referralId),
+      referredAt: referredAt.toISOString(),
+      dueAt: isoOrNull(dueAt),
+      isOverdue: dueAt !== null && dueAt <= now,
+      urgency: caller.roles.includes('monitor') ? [] : urgency,
+      name: nameOf(identities.get(row.referralId)?.[0]),
+    }));
+  }
+
+  /** Without the files whose key is lost. */
+  private async identities(files: readonly ReferralFile[]): Promise<Map<string, Identity[]>> {
+    const vaults = await this.vault.openCases(files.map(({ referralId }) => referralId));
+    return new Map(
+      files.map((file) => {
+        const vault = vaults.get(file.referralId);
+        return [file.referralId, (vault && unlessLost(() => identitiesIn(file, openerOf(vault)))) ?? []];
+      }),
+    );
+  }
+
+  private async similarTo({ tx, file, now, open }: ReferralReading): Promise<SimilarReferralView[]> {
+    const candidates = await this.files.load(tx, await similarReferrals(tx, file.referralId, file.organisation, MOST_SIMILAR));
+    const others = candidates.filter((other) => closingOf(other)?.facts.attachedTo === undefined);
+    const [own, identities] = [identitiesIn(file, open), await this.identities(others)];
+    return others.flatMap((other) => {
+      const { referralId } = other;
+      const strengths = own.flatMap((one) => (identities.get(referralId) ?? []).map((each) => compareIdentities(one, each).strength));
+      const strength = (['strong', 'weak'] as const).find((each) => strengths.includes(each));
+      if (strength === undefined) return [];
+      const { state } = identificationOf(other, now);
+      return [{ referralId, number: referralNumberOf(referralId), state, referredAt: other.referredAt.toISOString(), strength }];
+    });
+  }
+}

@@ -1,0 +1,101 @@
+import { referralNumberOf, screeningResult } from '@safeguard/contracts';
+import { hasConsent, personOf } from '../file/person.js';
+import { closingOf, latestOf, mayRead, mayReadContent, recordsOf } from '../file/referral-file.js';
+import type { ReferralFile } from '../file/referral-file.js';
+import { derive } from '../file/referral-rules.js';
+import { identitiesIn } from '../file/sealed-records.js';
+import type { Open } from '../file/sealed-records.js';
+import { notifiedOn } from '../identification/challenge.js';
+import { identificationOf } from '../identification/identification.js';
+import type { StepState } from '../identification/steps.js';
+import { retractionObstacle } from '../lifecycle/retraction.js';
+import type { Retractor } from '../lifecycle/retraction.js';
+import { mechanismView } from '../mechanism/mechanism-view.js';
+import { guardianDueAt } from '../welfare/welfare-rule.js';
+import type { ReferralRecordView, ReferralStepView, ReferralView, ReferredPersonView } from './referral-view.dto.js';
+
+export const isoOrNull = (at: Date | null | undefined): string | null => at?.toISOString() ?? null;
+
+function personView(file: ReferralFile, open: Open): ReferredPersonView {
+  const { detained: _, ...person } = personOf(file);
+  const [form] = recordsOf(file, 'form');
+  return {
+    ...person,
+    identity: identitiesIn(file, open)[0] ?? null,
+    screeningResult: screeningResult(person.screening, person.ageGroup),
+    summary: (form && open(form).summary) ?? null,
+    asylum: latestOf(file, 'asylum')?.facts.status ?? null,
+    isMissing: latestOf(file, 'whereabouts')?.facts.isMissing === true,
+    awaitsCapacityAssessment: person.consent === 'unable' && latestOf(file, 'capacity') === undefined,
+  };
+}
+
+function stepView(state: StepState, file: ReferralFile, now: Date): ReferralStepView {
+  const { step, status, notBefore, dueAt, decision, decidableBy, missingOpinions, lacksCooperation } = state;
+  return {
+    ...{ id: step.id, status, decidableBy, missingOpinions, lacksCooperation },
+    notBefore: isoOrNull(notBefore),
+    dueAt: isoOrNull(dueAt),
+    isOverdue: status === 'open' && dueAt !== null && dueAt <= now,
+    decisionId: decision?.recordId ?? null,
+    decidedAt: isoOrNull(decision?.happenedAt),
+    notifiedOn: (decision && notifiedOn(file, decision.recordId)) ?? null,
+  };
+}
+
+function consentsView(file: ReferralFile): ReferralView['consents'] {
+  const latest = new Map(recordsOf(file, 'consent').map((record) => [[record.facts.code, record.facts.recipient].join(), record]));
+  return [...latest.values()].map(({ facts: { code, recipient }, recordedAt }) => ({
+    code,
+    recipient: recipient ?? null,
+    given: hasConsent(file, code, recipient),
+    recordedAt: recordedAt.toISOString(),
+  }));
+}
+
+const recordsView = (file: ReferralFile, reader: Retractor, open: Open): ReferralRecordView[] =>
+  file.history
+    .filter((record) => mayRead(record, reader.roles))
+    .map((record) => {
+      const { recordId, kind, facts, recordedBy, organisation, role } = record;
+      return {
+        ...{ recordId, kind, facts, recordedBy, organisation, role },
+        content: mayReadContent(record, reader.roles) ? open(record) : null,
+        happenedAt: record.happenedAt.toISOString(),
+        recordedAt: record.recordedAt.toISOString(),
+        isRetracted: kind !== 'retraction' && !file.records.includes(record),
+        mayRetract: retractionObstacle(record, file, reader) === null,
+      };
+    });
+
+/** A file as one reader may see it. For a monitor nothing is decrypted. */
+export function referralView(file: ReferralFile, reader: Retractor, open: Open, now: Date): Omit<ReferralView, 'access'> {
+  const { referralId, referrerKind } = file;
+  const { state, dueFor, dueAt, closingBlocks, closedAt, eraseAt } = derive(file, now);
+  const { status, steps, reflection, permit, challenge, reviewWindow, pendingChallenges } = identificationOf(file, now);
+  const isPseudonymous = reader.roles.includes('monitor');
+  return {
+    ...{ referralId, referrerKind, state, status, dueFor, closingBlocks, reflection, permit, challenge, reviewWindow },
+    number: referralNumberOf(referralId),
+    roles: reader.roles,
+    keeper: file.organisation,
+    mechanism: mechanismView(file.mechanism),
+    referredAt: file.referredAt.toISOString(),
+    referrerOrganisation: isPseudonymous ? null : file.referrerOrganisation,
+    person: isPseudonymous ? null : personView(file, open),
+    dueAt: isoOrNull(dueAt),
+    isOverdue: dueAt !== null && dueAt <= now,
+    steps: steps.map((step) => stepView(step, file, now)),
+    pendingChallenges: pendingChallenges.map((each) => ({
+      challengeId: each.recordId,
+      type: each.facts.type,
+      lodgedAt: each.happenedAt.toISOString(),
+    })),
+    guardianDueAt: isoOrNull(guardianDueAt(file)),
+    consents: consentsView(file),
+    closedAt: isoOrNull(closedAt),
+    eraseAt: isoOrNull(eraseAt),
+    attachedTo: closingOf(file)?.facts.attachedTo ?? null,
+    records: recordsView(file, reader, open),
+  };
+}

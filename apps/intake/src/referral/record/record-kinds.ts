@@ -1,0 +1,20 @@
+import { IDENTIFICATION_KINDS } from '../identification/identification-kinds.js';
+import type { IdentificationRecords } from '../identification/identification-kinds.js';
+import { WELFARE_KINDS } from '../welfare/welfare-kinds.js';
+import type { WelfareRecords } from '../welfare/welfare-kinds.js';
+import { FILE_KINDS } from './file-kinds.js';
+import type { FileRecords } from './file-kinds.js';
+import type { KindsOf } from './record-kind.js';
+
+/** Every kind of record in a referral file. Row-level security, retraction, the file view and the export follow from this table. */
+export interface RecordTypes extends FileRecords, IdentificationRecords, WelfareRecords {}
+
+export const RECORD_KINDS: KindsOf<RecordTypes> = {
+  ...FILE_KINDS,
+  ...IDENTIFICATION_KINDS,
+  ...WELFARE_KINDS,
+};
+
+export type RecordKind = keyof RecordTypes;
+export type FactsOf<Kind extends RecordKind> = RecordTypes[Kind]['facts'];
+export type ContentOf<Kind extends RecordKind> = RecordTypes[Kind]['content'];

@@ -1,0 +1,27 @@
+import { applyDecorators, Param, Post } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOperation } from '@nestjs/swagger';
+import { Allows } from '@safeguard/identity';
+import type { Act } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import type { Constructor } from '@safeguard/platform';
+import { ReferralAnswerView } from './fields.dto.js';
+
+export const ReferralId = (): ParameterDecorator => Param('referralId', UuidPipe);
+
+interface Route {
+  readonly summary: string;
+  readonly problems?: readonly string[];
+  readonly answer?: Constructor;
+}
+
+/** A write below `/api/referrals/:referralId` that goes through `ReferralFiles.act`. */
+export const ReferralAction = (path: string, right: Act, { summary, problems = [], answer = ReferralAnswerView }: Route): MethodDecorator =>
+  applyDecorators(
+    Post(path),
+    Allows(right),
+    Idempotent(),
+    ApiOperation({ summary }),
+    ApiCreatedResponse({ type: answer }),
+    ApiProblems('not-found', 'referral-closed', 'invalid-fields', 'identity-unreadable', ...problems),
+  );

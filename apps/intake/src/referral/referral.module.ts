@@ -1,0 +1,60 @@
+import { Module } from '@nestjs/common';
+import { IntakeConfig } from '../intake.config.js';
+import { ReferralAccessController } from './access/referral-access.controller.js';
+import { ReferralInvitations } from './access/referral-access.service.js';
+import { AnswerLinks } from './answer-link/answer-links.service.js';
+import { ReferralFiles } from './file/referral-files.service.js';
+import { ReferralStore } from './file/referral-store.service.js';
+import { ReferralDrafts } from './form/referral-drafts.service.js';
+import { ReferralFormController } from './form/referral-form.controller.js';
+import { ReferralIntake } from './form/referral-intake.service.js';
+import { ReferralChallenges } from './identification/challenge.service.js';
+import { ReferralDecisions } from './identification/decision.service.js';
+import { ReferralIdentificationController } from './identification/identification.controller.js';
+import { ReferralBackground } from './lifecycle/background.service.js';
+import { ReferralLifecycleController } from './lifecycle/lifecycle.controller.js';
+import { ReferralLifecycle } from './lifecycle/lifecycle.service.js';
+import { ReferralWorker } from './lifecycle/referral.worker.js';
+import { loadInstallation } from './mechanism/installation.loader.js';
+import type { Installation } from './mechanism/installation.loader.js';
+import { MechanismController } from './mechanism/mechanism.controller.js';
+import { INSTALLATION, Mechanisms } from './mechanism/mechanisms.service.js';
+import { ReferralReadingController } from './queue/referral-reading.controller.js';
+import { ReferralReader } from './queue/referral-reading.service.js';
+import { ReferralWelfareController } from './welfare/welfare.controller.js';
+import { ReferralWelfare } from './welfare/welfare.service.js';
+
+const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Installation | Promise<Installation> =>
+  folder === undefined ? { mechanisms: [], referrers: new Map() } : loadInstallation(folder);
+
+/** Layer 3: referral files. Returns read referrals, and a referral knows nothing of returns. */
+@Module({
+  controllers: [
+    MechanismController,
+    ReferralAccessController,
+    ReferralFormController,
+    ReferralIdentificationController,
+    ReferralLifecycleController,
+    ReferralReadingController,
+    ReferralWelfareController,
+  ],
+  providers: [
+    { provide: INSTALLATION, inject: [IntakeConfig], useFactory: installationOf },
+    AnswerLinks,
+    Mechanisms,
+    ReferralBackground,
+    ReferralChallenges,
+    ReferralDecisions,
+    ReferralDrafts,
+    ReferralFiles,
+    ReferralIntake,
+    ReferralInvitations,
+    ReferralLifecycle,
+    ReferralReader,
+    ReferralStore,
+    ReferralWelfare,
+    ReferralWorker,
+  ],
+  exports: [Mechanisms, ReferralFiles, ReferralIntake],
+})
+export class ReferralModule {}
