@@ -13,6 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'safeguard-newest-'));
 let node: string;
 let database: PostgresServer;
 let broker: Broker;
+const stops: (() => Promise<void>)[] = [];
 
 /** `startBroker` looks for Debian's layout in the cache folder, so this links conda's programs into one. */
 async function startBrokerFrom(prefix: string): Promise<Broker> {
@@ -33,17 +34,20 @@ beforeAll(async () => {
   node = join(prefix, 'bin/node');
   const programs = { bin: join(prefix, 'bin') };
   database = await startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword(), durable: false, programs });
+  stops.push(() => database.stop());
   broker = await startBrokerFrom(prefix);
+  stops.push(() => broker.kill());
 }, 1_200_000);
 afterAll(async () => {
-  await Promise.all([database?.stop(), broker?.kill()]);
+  await Promise.all(stops.map((stop) => stop()));
   rmSync(folder, { recursive: true, force: true });
 });
 
 test('the end-to-end tests pass on Node 24, RabbitMQ 4 and PostgreSQL 18', async () => {
   const client = new pg.Client(database.url);
   await client.connect();
-  const { rows } = await client.query('SHOW server_version').finally(() => client.end());
+  const { rows } = await client.query('SHOW server_version');
+  await client.end();
   expect(rows[0].server_version).toMatch(/^18\./);
   expect(await evaluate(broker.control, 'rabbit_misc:version().')).toMatch(/^"4\./);
   expect(await runToEnd(node, ['--version'])).toMatch(/^v24\./);

@@ -75,7 +75,7 @@ test.each([
       .query('SELECT')
       .then(
         () => 'unnoticed',
-        ({ message }: Error) => (message.includes('restored') ? message : undefined),
+        (error: unknown) => /the database was restored.*/.exec(String(error))?.[0],
       );
   expect(await until(ask)).toBe(outcome);
 });

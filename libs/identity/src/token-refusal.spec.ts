@@ -1,3 +1,4 @@
+import type { Problem } from '@safeguard/platform';
 import { testIssuer } from '@safeguard/testing';
 import type { Forgery, TestIssuer } from '@safeguard/testing';
 import { oidcIssuers, TokenVerifier } from './index.js';
@@ -15,8 +16,8 @@ async function loggedFor(...forgeries: readonly Forgery[]): Promise<string[]> {
   const verifier = new TokenVerifier(oidcIssuers(JSON.stringify(issuer.issuers.map((each) => ({ ...each, ...settings })))));
   Object.assign(verifier, { logger: { log: keep, warn: keep } });
   for (const forgery of forgeries) {
-    const refusal = await verifier.verify(await issuer.forgedToken('olga.officer', forgery)).catch((error) => error);
-    expect(refusal.toBody(undefined)).toEqual({
+    const refusal = await verifier.verify(await issuer.forgedToken('olga.officer', forgery)).catch((error: unknown) => error);
+    expect((refusal as Problem).toBody(undefined)).toEqual({
       type: '/problems/invalid-token',
       title: expect.any(String),
       status: 401,

@@ -26,10 +26,10 @@ export class PreparingClient extends WatchedClient {
   }
 
   /** Call it once after connecting. */
-  async configure(): Promise<void> {
+  configure(): Promise<void> {
     const timeouts = Object.entries(super.getStartupConf()).filter(([name]) => TIMEOUTS.includes(name));
     const settings = [...timeouts, ...Object.entries(PLANNER)];
-    await this.query(settings.map(([name, value]) => `SET ${name} = ${this.escapeLiteral(value)}`).join('; '));
+    return this.query(settings.map(([name, value]) => `SET ${name} = ${this.escapeLiteral(value)}`).join('; '));
   }
 
   override query(...args: unknown[]): never {

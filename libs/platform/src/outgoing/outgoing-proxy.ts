@@ -57,7 +57,7 @@ export function proxyingAgent(
     const pool = new undici.Pool(origin, { ...poolOptions, headersTimeout: TUNNEL_MS });
     const connect = pool.connect.bind(pool);
     return Object.assign(pool, {
-      connect: async (request: Dispatcher.ConnectOptions & { readonly headers: Record<string, string> }) => {
+      connect: async (request: Omit<Dispatcher.ConnectOptions, 'headers'> & { readonly headers: Record<string, string> }) => {
         const path = await targetOf(request.path);
         return connect({ ...request, path, headers: { ...request.headers, host: path } }).catch(failTunnel);
       },
