@@ -207,6 +207,7 @@ test('changes settings without migrating: a bucket, a transit engine and a priva
   const transit = { URL: 'https://vault.invalid/v1/transit', KEY: 'persons', TOKEN_FILE: '/keys/transit.token' };
   await upgrade(
     'evidence.claim=,evidence.bucketUrl=https://s3.invalid/evidence,caConfigMap=ministry-ca',
+    'referralConfigMap=nrm,referralLanguageFiles={vi.json}',
     'services.gateway.settings.GATEWAY_MACHINE_RATE_PER_MINUTE=6000000',
     ...Object.entries(transit).map(([name, value]) => `services.intake.settings.INTAKE_TRANSIT_${name}=${value}`),
   );
@@ -215,6 +216,10 @@ test('changes settings without migrating: a bucket, a transit engine and a priva
   const intake = await podOf('intake');
   expect(environmentOf(intake)).toMatchObject({ INTAKE_FILES_S3_KEY_FILE: '/keys/s3.key', NODE_EXTRA_CA_CERTS: '/ca/ca.crt' });
   expect(environmentOf(intake)).not.toHaveProperty('INTAKE_PERSON_KEY_FILE');
+  expect(environmentOf(intake)['INTAKE_REFERRAL_FOLDER']).toBe('/referral');
+  expect(intake.spec.volumes.find(({ name }) => name === 'referral')).toMatchObject({
+    projected: { sources: [{ configMap: { name: 'nrm' } }, { configMap: { items: [{ key: 'vi.json', path: 'languages/vi.json' }] } }] },
+  });
   expect(intake.spec.volumes.find(({ name }) => name === 'files')).toHaveProperty('emptyDir');
   expect(environmentOf(await podOf('gateway'))['GATEWAY_MACHINE_RATE_PER_MINUTE']).toBe('6000000');
 });

@@ -127,6 +127,7 @@ export class Mesh {
       INTAKE_KEYS_DATABASE_URL: this.database('intake-keys').url('intake_keys_app'),
       INTAKE_PERSON_KEY_FILE: join(folder, 'person.key'),
       INTAKE_FILES_FOLDER: folder,
+      INTAKE_REFERRAL_FOLDER: 'apps/intake/mechanisms/demonstration',
       AUDIT_KEY_FILE: testAuditKeyFile(),
       GATEWAY_SESSION_KEY_FILE: join(folder, 'session.key'),
       GATEWAY_PUBLIC_URL: 'http://127.0.0.1:8080',

@@ -34,6 +34,11 @@ evidence:
 # A ConfigMap whose key ca.crt holds further certificate authorities to trust, such as the database's.
 caConfigMap: ''
 
+# A ConfigMap with installation.yaml and your own mechanism files (docs/operations/mechanisms.md). If empty, referrals are off.
+referralConfigMap: ''
+# The keys of that ConfigMap that are translations of the rights sheet and decision letter. They appear in languages/.
+referralLanguageFiles: []
+
 # Settings for every service (docs/reference/generated/settings.md). Maps and lists are passed as JSON.
 # For example HTTPS_PROXY, DATABASE_POOL_SIZE or OTEL_EXPORTER_OTLP_ENDPOINT. Open a proxy's or collector's port in networkPolicy.egress.
 settings: {}

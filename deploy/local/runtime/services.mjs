@@ -1,4 +1,5 @@
 /** What the mesh consists of, as data: read by `npm start`, by the provisioning job and by the tests of the compose file. */
+import { fileURLToPath } from 'node:url';
 
 /**
  * The first role of each list owns the database and its tables and runs the migrations. Migrations do the grants. The key store of
@@ -32,11 +33,16 @@ const INVENTED_ORGANISATIONS = {
   'ngo-harbour': 'Harbour',
   'ngo-lighthouse': 'Lighthouse',
   'monitor-rapporteur': 'National Rapporteur',
+  'ngo-outreach': 'Outreach',
+  'labour-inspectorate': 'Labour Inspectorate',
+  'prosecution-office': 'Prosecution Office',
   'legal-aid': 'Legal Aid',
   'child-guardianship': 'Child Guardianship',
   'analysis-unit': 'Analysis Unit',
   operations: 'Operations',
 };
+
+const DEMONSTRATION_MECHANISM = fileURLToPath(new URL('../../../dist/apps/intake/mechanisms/demonstration', import.meta.url));
 
 /** Usual ports on loopback. */
 export const PORTS = {
@@ -79,6 +85,7 @@ const OPERATORS_SETTINGS = {
   intake: [
     ...prefixed('INTAKE', 'PERSON_KEYS TRANSIT_URL TRANSIT_KEY TRANSIT_TOKEN_FILE FILES_S3_URL FILES_S3_REGION FILES_S3_KEY_FILE CLAMD'),
     'INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE',
+    'INTAKE_REFERRAL_FOLDER',
   ],
   'country-risk': [
     ...prefixed('COUNTRY_RISK', 'AUTHORITY_STATES SWEEP_MS SNAPSHOT FEEDS FEED_URLS FEED_TOKENS FEED_POLL_MS'),
@@ -145,6 +152,7 @@ export function environmentOf(
         INTAKE_KEYS_DATABASE_URL: database('intake_keys_app'),
         INTAKE_PERSON_KEY_FILE: personKeyFile,
         INTAKE_FILES_FOLDER: filesFolder,
+        ...(demonstration ? { INTAKE_REFERRAL_FOLDER: DEMONSTRATION_MECHANISM } : {}),
       };
     case 'country-risk':
       return {

@@ -141,7 +141,7 @@ export const POLICY = {
   'referral.submit': { who: REFERRERS },
   'referral.submit-from-return': { who: AUTHORITY },
   'referral.read': { who: { ...OUTSIDERS, ...MONITOR } },
-  'referral.search': { who: OUTSIDERS },
+  'referral.search': { who: { ...OUTSIDERS, dpo: 'own' } },
   'referral.record': { who: OUTSIDERS },
   'referral.retract': { who: OUTSIDERS, human: true, fresh: true },
   'referral.decide': { who: IDENTIFIER, human: true, fresh: true },

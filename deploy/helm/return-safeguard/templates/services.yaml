@@ -66,11 +66,23 @@ spec:
             - { name: keys, mountPath: /keys, readOnly: true }
             {{- if eq $name "intake" }}
             - { name: files, mountPath: /files }
+            {{- if $.Values.referralConfigMap }}
+            - { name: referral, mountPath: /referral, readOnly: true }
+            {{- end }}
             {{- end }}
       volumes:
         {{- include "safeguard.volumes" $ | nindent 8 }}
         - name: keys
           secret: { secretName: {{ $fullName }}-keys, defaultMode: 0440 }
+        {{- if and (eq $name "intake") $.Values.referralConfigMap }}
+        - name: referral
+          projected:
+            sources:
+              - configMap: { name: {{ quote $.Values.referralConfigMap }} }
+              {{- range $.Values.referralLanguageFiles }}
+              - configMap: { name: {{ quote $.Values.referralConfigMap }}, items: [{ key: {{ quote . }}, path: {{ printf "languages/%s" . | quote }} }] }
+              {{- end }}
+        {{- end }}
         {{- if $claim }}
         - name: files
           persistentVolumeClaim: { claimName: {{ quote $claim }} }
