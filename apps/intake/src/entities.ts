@@ -14,6 +14,8 @@ import { ReferralAccess } from './referral/referral-access.entity.js';
 import { AnonymousNotification } from './referral/referral-notification.entity.js';
 import { StoredRecord } from './referral/referral-record.entity.js';
 import { ReferralToken } from './referral/referral-token.entity.js';
+import { ReferralFill } from './registration/referral-fill/referral-fill.entity.js';
+import { ReferralMatch } from './registration/referral-link/referral-match.entity.js';
 import { Referral } from './referral/referral.entity.js';
 
 /** Every entity of the intake database. Use them through `tx.getRepository`, so that row-level security applies. */
@@ -27,6 +29,8 @@ export const ENTITIES = [
   Referral,
   ReferralAccess,
   ReferralDraft,
+  ReferralFill,
+  ReferralMatch,
   ReferralToken,
   SavedFilter,
   SavedMapping,

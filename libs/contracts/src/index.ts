@@ -33,6 +33,7 @@ export * from './vocabulary/facts.js';
 export * from './vocabulary/personal-acts.js';
 export * from './vocabulary/places.js';
 export * from './vocabulary/process.js';
+export * from './vocabulary/justice.js';
 export * from './vocabulary/referral.js';
 export * from './vocabulary/referral-screening.js';
 export * from './vocabulary/region-parents.js';

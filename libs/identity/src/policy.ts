@@ -142,6 +142,8 @@ export const POLICY = {
   'referral.submit-from-return': { who: AUTHORITY },
   'referral.read': { who: { ...OUTSIDERS, ...MONITOR } },
   'referral.search': { who: { ...OUTSIDERS, dpo: 'own' } },
+  'referral.read-legal': { who: { ...IDENTIFIER, representative: 'invited', guardian: 'invited' } },
+  'referral.read-matches': { who: { ...IDENTIFIER, ...MONITOR, representative: 'invited', guardian: 'invited' } },
   'referral.record': { who: OUTSIDERS },
   'referral.retract': { who: OUTSIDERS, human: true, fresh: true },
   'referral.decide': { who: IDENTIFIER, human: true, fresh: true },

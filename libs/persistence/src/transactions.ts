@@ -27,10 +27,13 @@ export function afterCommit(tx: Tx, job: () => void): void {
  * What follows from an act for others (who else is asked, what ends) is the service's own work: in the act's transaction, and not in
  * the name of whoever acts. Nothing else of a request leaves its caller's context.
  */
-export async function asSystem<T>(tx: Tx, work: () => Promise<T>): Promise<T> {
+export const asSystem = <T>(tx: Tx, work: () => Promise<T>): Promise<T> => inContext(tx, SYSTEM, work);
+
+/** Runs part of a transaction in another context, such as the service's own account for one organisation. */
+export async function inContext<T>(tx: Tx, context: AccessContext, work: () => Promise<T>): Promise<T> {
   const own = contexts.get(tx);
-  if (own === undefined || own === SYSTEM) return work();
-  await enter(tx, SYSTEM);
+  if (own === undefined || own === context) return work();
+  await enter(tx, context);
   try {
     return await work();
   } finally {

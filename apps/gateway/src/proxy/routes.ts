@@ -50,6 +50,7 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/referrals', to: 'intake' },
   { path: '/api/referral-drafts', to: 'intake' },
   { path: '/api/referral-receipts', to: 'intake' },
+  { path: '/api/referral-matches', to: 'intake' },
   { path: '/api/referral-mechanisms', to: 'intake' },
   { path: '/api/referral-links', to: 'intake', isOpen: true },
   { path: '/api/risk-reviews', to: 'country-risk' },

@@ -11,6 +11,10 @@ import { ReferralIntake } from './form/referral-intake.service.js';
 import { ReferralChallenges } from './identification/challenge.service.js';
 import { ReferralDecisions } from './identification/decision.service.js';
 import { ReferralIdentificationController } from './identification/identification.controller.js';
+import { ClaimService } from './justice/claim.service.js';
+import { JusticeViewService } from './justice/justice-view.service.js';
+import { JusticeController } from './justice/justice.controller.js';
+import { JusticeService } from './justice/justice.service.js';
 import { ReferralBackground } from './lifecycle/background.service.js';
 import { ReferralLifecycleController } from './lifecycle/lifecycle.controller.js';
 import { ReferralLifecycle } from './lifecycle/lifecycle.service.js';
@@ -30,6 +34,7 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
 /** Layer 3: referral files. Returns read referrals, and a referral knows nothing of returns. */
 @Module({
   controllers: [
+    JusticeController,
     MechanismController,
     ReferralAccessController,
     ReferralFormController,
@@ -41,6 +46,9 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
   providers: [
     { provide: INSTALLATION, inject: [IntakeConfig], useFactory: installationOf },
     AnswerLinks,
+    ClaimService,
+    JusticeService,
+    JusticeViewService,
     Mechanisms,
     ReferralBackground,
     ReferralChallenges,

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
+import { ReferralModule } from '../referral/referral.module.js';
 import { AccessService } from './access/access.service.js';
 import { BlindIndexService } from './blind-index/blind-index.service.js';
 import { BlindIndexWorker } from './blind-index/blind-index.worker.js';
@@ -16,6 +17,13 @@ import { IdentityMatchController } from './matching/identity-match.controller.js
 import { IdentityMatchService } from './matching/identity-match.service.js';
 import { MatchScoringService } from './matching/match-scoring.service.js';
 import { MatchScoringWorker } from './matching/match-scoring.worker.js';
+import { ReferralFillService } from './referral-fill/referral-fill.service.js';
+import { ReferralMatchViewService } from './referral-link/referral-match-view.service.js';
+import { ReferralMatchController } from './referral-link/referral-match.controller.js';
+import { ReferralMatchService } from './referral-link/referral-match.service.js';
+import { ReferralSyncService } from './referral-link/referral-sync.service.js';
+import { ReferralSyncWorker } from './referral-link/referral-sync.worker.js';
+import { ReturnReferralService } from './referral-link/return-referral.service.js';
 import { AgeingService } from './revision/ageing.service.js';
 import { AgeingWorker } from './revision/ageing.worker.js';
 import { CaseFileService } from './revision/case-file.service.js';
@@ -34,13 +42,14 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
 
 /** Layer 5: registering and revising a return, its evidence, consents and linked cases. */
 @Module({
-  imports: [CaseModule],
+  imports: [CaseModule, ReferralModule],
   controllers: [
     EvidenceController,
     ExternalReferenceController,
     IdentityMatchController,
     PartnerBarredConsumer,
     PersonController,
+    ReferralMatchController,
     SamePersonController,
     ServiceChoiceController,
   ],
@@ -60,6 +69,12 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
     IdentityMatchService,
     MatchScoringService,
     MatchScoringWorker,
+    ReferralFillService,
+    ReferralMatchViewService,
+    ReferralMatchService,
+    ReferralSyncService,
+    ReferralSyncWorker,
+    ReturnReferralService,
     RegistrationService,
     RelatedCasesService,
     RevisionRecordService,

@@ -2,8 +2,8 @@ import { changedEffect } from './case-decisions.js';
 import type { Effect } from './case-decisions.js';
 import { ENDED, isKnown, LOGGED, PLACE } from './logged-acts.js';
 
-/** The database itself halts for an earlier file, the papers of a partner that is out, and danger; its entries name the case, not the act. */
-const HOLDERS = `('system|same-person', 'system|papers-in-doubt', 'system|not-safe')`;
+/** The database itself halts for an earlier file, the papers of a partner that is out, danger and a referral; its entries name the case, not the act. */
+const HOLDERS = `('system|same-person', 'system|papers-in-doubt', 'system|not-safe', 'system|referral')`;
 export const isHold = (act: string): string => `(${act}.recorded_by IN ${HOLDERS} AND ${act}.kind = 'stop')`;
 
 const PAYLOAD = `l.detail -> 'payload'`;

@@ -34,6 +34,7 @@ const BY_TURN: Readonly<Record<About, Step>> = {
   'not-safe': 'stop',
   'papers-in-doubt': 'stop',
   halted: 'stop',
+  'protection-check': 'tasks',
   'earlier-file': 'linked',
   objection: 'objection',
   'child-along': 'travellers',

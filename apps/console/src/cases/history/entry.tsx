@@ -39,7 +39,7 @@ const textOf = (value: unknown): string | undefined => (typeof value === 'string
 const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
 
 /** Nobody wrote reasons for these. */
-const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe'];
+const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe', 'referral'];
 
 /** What an entry changed, as far as it can be said in words: the rest is in the record. */
 function useChanges() {

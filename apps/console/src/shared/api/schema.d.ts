@@ -7936,6 +7936,53 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referral-matches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                    holding?: boolean;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralMatchListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referral-mechanisms": {
         parameters: {
             query?: never;
@@ -8593,6 +8640,260 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referrals/{referralId}/claims": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Adds a compensation claim in the state `considered`. The answer’s `recordId` is the `claimId` */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/claims/{claimId}/abroad": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records the arrangements that let a claim continue after the person has left */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimAbroadDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/claims/{claimId}/details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Changes a claim’s limitation date or the amount claimed */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimDetailsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/claims/{claimId}/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a payment towards an award. The claim becomes `paid` when payments reach it */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimPaymentDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/claims/{claimId}/state": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Moves a claim to its next state. Only the representative may end it without full payment */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimStateDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referrals/{referralId}/closing": {
         parameters: {
             query?: never;
@@ -9043,6 +9344,382 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referrals/{referralId}/justice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["JusticeView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/legal-advice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records legal advice that the person received */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["LegalAdviceDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/legal-aid": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records that legal aid was requested, granted or refused */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["LegalAidDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/matches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                    holding?: boolean;
+                };
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralMatchListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        /** Opens a match with a return that you name, and holds that return until the match is answered */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["NamedCaseDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AnsweredMatchView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/matches/{matchId}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Answers a match. `same` links the files and fills the return; `different` needs two identifiers */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    matchId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["MatchAnswerDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AnsweredMatchView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided`, `/problems/second-identifier-required` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/matches/{matchId}/comparison": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    matchId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["MatchComparisonView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/matches/{matchId}/retraction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Retracts a link. What it filled becomes unknown, and the match holds the return again */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    matchId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AnsweredMatchView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referrals/{referralId}/notifications": {
         parameters: {
             query?: never;
@@ -9065,6 +9742,158 @@ export interface paths {
             requestBody: {
                 content: {
                     "application/json": components["schemas"]["ReferralNotificationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/offences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records an offence of which the person is accused. The answer’s `recordId` is the `offenceId` */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["OffenceDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/offences/{offenceId}/reviews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a review of an offence under the non-punishment principle */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    offenceId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["NonPunishmentReviewDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/offences/{offenceId}/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records what became of a charge or penalty */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    offenceId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["OffenceStatusDto"];
                 };
             };
             responses: {
@@ -9165,6 +9994,56 @@ export interface paths {
             requestBody: {
                 content: {
                     "application/json": components["schemas"]["ReferralPermitDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/proceedings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records how the criminal case against the traffickers stands. It replaces the previous entry */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ProceedingsDto"];
                 };
             };
             responses: {
@@ -9515,6 +10394,56 @@ export interface paths {
             requestBody: {
                 content: {
                     "application/json": components["schemas"]["ReferralWhereaboutsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/witness-protection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records whether the person needs or has witness protection. It replaces the previous entry */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["WitnessProtectionDto"];
                 };
             };
             responses: {
@@ -13516,6 +14445,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/referral": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: {
+                    personRef?: string;
+                };
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralFormDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralReceiptView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/no-mechanism`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/retraction": {
         parameters: {
             query?: never;
@@ -13806,7 +14786,7 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-stopped`, `/problems/several-stops`, `/problems/separation-of-duties`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-stopped`, `/problems/kept-by-referral`, `/problems/several-stops`, `/problems/separation-of-duties`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -17366,6 +18346,18 @@ export interface components {
             code: string;
             text: string;
         };
+        AnsweredMatchView: {
+            /** Format: uuid */
+            referralId: string;
+            /**
+             * Format: uuid
+             * @description The record that was added
+             */
+            recordId: string | null;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+            match: components["schemas"]["ReferralMatchView"];
+        };
         AppliedImportDto: {
             /** Format: uuid */
             importId: string;
@@ -17741,6 +18733,90 @@ export interface components {
             size: number;
             note: string;
         };
+        ClaimAbroadDto: {
+            representative: boolean;
+            powerOfAttorney: boolean;
+            safeContact: boolean;
+            paymentRoute: boolean;
+        };
+        ClaimChangeView: {
+            /** Format: uuid */
+            recordId: string;
+            /** @enum {string} */
+            state: "considered" | "lodged" | "awarded" | "dismissed" | "appealed" | "paid" | "dismissed-final" | "waived" | "time-barred" | "unrecoverable";
+            /** Format: date */
+            on: string;
+            reasons: string | null;
+        };
+        ClaimDetailsDto: {
+            /**
+             * @description The last day to lodge the claim, YYYY-MM-DD, or `unknown`
+             * @example 2027-09-30
+             */
+            limitationDate?: string;
+            /** @example 1200000 */
+            amountClaimed?: number;
+        };
+        ClaimDto: {
+            /** @enum {string} */
+            route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
+            /** @example GB */
+            country: string;
+            /** @example GBP */
+            currency: string;
+            /**
+             * @description The last day to lodge the claim, YYYY-MM-DD, or `unknown`
+             * @example 2027-09-30
+             */
+            limitationDate: string;
+            /** @example 1200000 */
+            amountClaimed?: number;
+        };
+        ClaimPaymentDto: {
+            /** @example 1200000 */
+            amount: number;
+            /** Format: date */
+            paidOn: string;
+        };
+        ClaimPaymentView: {
+            /** @example 1200000 */
+            amount: number;
+            /** Format: date */
+            paidOn: string;
+            /** Format: uuid */
+            recordId: string;
+        };
+        ClaimStateDto: {
+            /** @enum {string} */
+            state: "considered" | "lodged" | "awarded" | "dismissed" | "appealed" | "paid" | "dismissed-final" | "waived" | "time-barred" | "unrecoverable";
+            /** Format: date */
+            on?: string;
+            /** @example 1200000 */
+            amount?: number;
+            reasons?: string;
+        };
+        ClaimView: {
+            /** Format: uuid */
+            claimId: string;
+            /** @enum {string} */
+            route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
+            country: string;
+            currency: string;
+            /** Format: date */
+            limitationDate: string | null;
+            /** @enum {string} */
+            state: "considered" | "lodged" | "awarded" | "dismissed" | "appealed" | "paid" | "dismissed-final" | "waived" | "time-barred" | "unrecoverable";
+            isFinal: boolean;
+            nextStates: ("considered" | "lodged" | "awarded" | "dismissed" | "appealed" | "paid" | "dismissed-final" | "waived" | "time-barred" | "unrecoverable")[];
+            amountClaimed: number | null;
+            amountAwarded: number | null;
+            amountPaid: number;
+            outstanding: number;
+            abroad: components["schemas"]["ClaimAbroadDto"];
+            continuesAbroad: boolean;
+            payments: components["schemas"]["ClaimPaymentView"][];
+            history: components["schemas"]["ClaimChangeView"][];
+        };
         ClosingDto: {
             /** Format: date-time */
             happenedAt?: string;
@@ -17769,6 +18845,13 @@ export interface components {
             dateOrder?: "day-first" | "month-first";
             /** @description For columns of coded values, countries and languages */
             values?: components["schemas"]["ValueMappingDto"][];
+        };
+        ComparedPersonView: {
+            names: components["schemas"]["ReferralNameBody"][];
+            birthDate: string | null;
+            numbers: components["schemas"]["ReferralNumberBody"][];
+            gender: string | null;
+            nationalities: string[];
         };
         ComparisonDto: {
             samePerson: boolean;
@@ -19055,6 +20138,11 @@ export interface components {
             to?: string;
             seen?: number;
         };
+        FromReferralView: {
+            facts: string[];
+            kept: string[];
+            evidenceIds: string[];
+        };
         FundingDto: {
             payer: string;
             /** @example EUR */
@@ -19081,7 +20169,7 @@ export interface components {
             text: string;
         };
         /** @enum {string} */
-        Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "not-safe" | "authority" | "destination";
+        Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "not-safe" | "referral" | "authority" | "destination";
         HandoverExtentView: {
             extent: string | null;
             inEmergency: string[];
@@ -19587,6 +20675,16 @@ export interface components {
             cancelled: boolean;
             returns: string[];
         };
+        JusticeView: {
+            legalAid: components["schemas"]["LegalAidView"] | null;
+            advice: components["schemas"]["LegalAdviceView"][];
+            proceedings: components["schemas"]["ProceedingsView"] | null;
+            witnessProtection: components["schemas"]["WitnessProtectionView"] | null;
+            offences: components["schemas"]["OffenceView"][] | null;
+            claims: components["schemas"]["ClaimView"][] | null;
+            openClaims: number;
+            limitHints: components["schemas"]["LimitHintView"][];
+        };
         KeptDraftView: {
             /** Format: uuid */
             caseRef: string;
@@ -19660,6 +20758,38 @@ export interface components {
             carrier: string;
             contact: components["schemas"]["ReceiverView"];
         };
+        LegalAdviceDto: {
+            /** Format: date */
+            advisedOn: string;
+            /** @example fr */
+            language: string;
+            topics: ("identification" | "residence" | "asylum" | "return" | "remedies" | "non-punishment" | "proceedings")[];
+            /** @enum {string} */
+            remedyFinding?: "undecided" | "waived" | "none-available";
+        };
+        LegalAdviceView: {
+            /** Format: date */
+            advisedOn: string;
+            /** @example fr */
+            language: string;
+            topics: ("identification" | "residence" | "asylum" | "return" | "remedies" | "non-punishment" | "proceedings")[];
+            /** @enum {string} */
+            remedyFinding?: "undecided" | "waived" | "none-available";
+            /** Format: uuid */
+            recordId: string;
+        };
+        LegalAidDto: {
+            /** @enum {string} */
+            status: "requested" | "granted" | "refused";
+        };
+        LegalAidView: {
+            /** @enum {string} */
+            status: "requested" | "granted" | "refused";
+            /** Format: uuid */
+            recordId: string;
+            /** Format: date */
+            on: string;
+        };
         LegalHoldDto: {
             isHeld: boolean;
             reasons: string;
@@ -19725,6 +20855,12 @@ export interface components {
             /** @description The case's `marks` (change tokens) as last read. An approval fails with 412 if there is a new one. Refusals skip this check. */
             readMarks?: string[];
         };
+        LimitHintView: {
+            /** @enum {string} */
+            route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
+            /** @example 2y */
+            limit: string;
+        };
         LinkedAnswerDto: {
             /** Format: uuid */
             linkId: string;
@@ -19780,6 +20916,16 @@ export interface components {
             from: "low" | "moderate" | "high" | "extreme" | "unknown";
             /** @enum {string} */
             to: "low" | "moderate" | "high" | "extreme" | "unknown";
+        };
+        MatchAnswerDto: {
+            reasons: string;
+            /** @enum {string} */
+            answer: "same" | "different";
+        };
+        MatchComparisonView: {
+            match: components["schemas"]["ReferralMatchView"];
+            referral: components["schemas"]["ComparedPersonView"];
+            return: components["schemas"]["ComparedPersonView"];
         };
         MatchingView: {
             /** Format: uuid */
@@ -19894,6 +21040,9 @@ export interface components {
             contacts: components["schemas"]["DutyContactDto"][];
             replaces?: string[];
         };
+        NamedCaseDto: {
+            case: string;
+        };
         NamedFileDto: {
             /** Format: uuid */
             fileRef: string;
@@ -19967,6 +21116,22 @@ export interface components {
              * @description First day on which the extended edition is no longer used
              */
             staleOn: string;
+        };
+        NonPunishmentReviewDto: {
+            /** @enum {string} */
+            by: "prosecutor" | "lawyer";
+            /** Format: date */
+            reviewedOn: string;
+            reasons: string;
+        };
+        NonPunishmentReviewView: {
+            /** @enum {string} */
+            by: "prosecutor" | "lawyer";
+            /** Format: date */
+            reviewedOn: string;
+            reasons: string;
+            /** Format: uuid */
+            recordId: string;
         };
         NoteAnswerDto: {
             /** @enum {string} */
@@ -20070,6 +21235,29 @@ export interface components {
             stands: boolean;
             /** Format: uuid */
             ownActId: string | null;
+        };
+        OffenceDto: {
+            /** @enum {string} */
+            status: "charged" | "convicted" | "fined" | "dropped" | "acquitted" | "cleared";
+            /** @enum {string} */
+            category: "immigration" | "documents" | "drugs" | "property" | "prostitution" | "begging" | "other";
+            compelled: boolean;
+            description?: string;
+        };
+        OffenceStatusDto: {
+            /** @enum {string} */
+            status: "charged" | "convicted" | "fined" | "dropped" | "acquitted" | "cleared";
+        };
+        OffenceView: {
+            /** Format: uuid */
+            offenceId: string;
+            /** @enum {string} */
+            category: "immigration" | "documents" | "drugs" | "property" | "prostitution" | "begging" | "other";
+            compelled: boolean;
+            /** @enum {string} */
+            status: "charged" | "convicted" | "fined" | "dropped" | "acquitted" | "cleared";
+            description: string | null;
+            review: components["schemas"]["NonPunishmentReviewView"] | null;
         };
         OfferedRequestDto: {
             /** Format: uuid */
@@ -20547,6 +21735,28 @@ export interface components {
             }[];
         } & {
             [key: string]: unknown;
+        };
+        ProceedingsDto: {
+            /** @enum {string} */
+            stage: "none" | "owed" | "investigation" | "trial" | "concluded";
+            statementGiven?: boolean;
+            presenceNeeded?: boolean;
+            /** @enum {string} */
+            confirmedBy?: "prosecutor" | "court";
+            /** Format: date */
+            confirmedOn?: string;
+        };
+        ProceedingsView: {
+            /** @enum {string} */
+            stage: "none" | "owed" | "investigation" | "trial" | "concluded";
+            statementGiven?: boolean;
+            presenceNeeded?: boolean;
+            /** @enum {string} */
+            confirmedBy?: "prosecutor" | "court";
+            /** Format: date */
+            confirmedOn?: string;
+            /** Format: uuid */
+            recordId: string;
         };
         ProgressView: {
             done: number;
@@ -21142,6 +22352,39 @@ export interface components {
             items: components["schemas"]["ListedReferralView"][];
             nextCursor: string | null;
         };
+        ReferralMatchListView: {
+            items: components["schemas"]["ReferralMatchView"][];
+            nextCursor: string | null;
+        };
+        ReferralMatchView: {
+            /** Format: uuid */
+            matchId: string;
+            /** Format: uuid */
+            referralId: string;
+            referralNumber: string;
+            /** Format: uuid */
+            caseRef: string;
+            caseNumber: string;
+            authority: string;
+            /** @enum {string} */
+            personRole: "principal" | "accompanying";
+            /** @enum {string} */
+            source: "index" | "case-reference" | "return";
+            /** @enum {string} */
+            strength: "strong" | "weak" | "none";
+            fields: components["schemas"]["FieldComparisonView"][];
+            /** @enum {string} */
+            status: "open" | "linked" | "different";
+            holdsReturn: boolean;
+            awaitsSecondIdentifier: boolean;
+            answeredByYou: boolean;
+            conflicts: string[];
+            contradictsWithheld: boolean;
+            /** Format: date-time */
+            foundAt: string;
+            /** Format: date-time */
+            decidedAt: string | null;
+        };
         ReferralNameBody: {
             /** @enum {string} */
             kind?: "official" | "known-as" | "former";
@@ -21245,7 +22488,7 @@ export interface components {
             /** Format: uuid */
             recordId: string;
             /** @enum {string} */
-            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts";
+            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts";
             /** @description The codes and dates that were sent */
             facts: {
                 [key: string]: unknown;
@@ -21870,6 +23113,7 @@ export interface components {
             facts: {
                 [key: string]: unknown;
             };
+            fromReferral?: components["schemas"]["FromReferralView"];
             asked: components["schemas"]["AskedView"][];
             persons: {
                 [key: string]: unknown;
@@ -22814,7 +24058,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "not-safe" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "consent" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "not-safe" | "earlier-file" | "papers-in-doubt" | "halted" | "protection-check" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "consent" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an evidence issuer who was asked or given access to the case, `system` or `nobody`
              * @example officer
@@ -22991,6 +24235,32 @@ export interface components {
             reasons: string;
             /** Format: date-time */
             suppliedAt?: string;
+        };
+        WitnessProtectionDto: {
+            /** @enum {string} */
+            status: "needed" | "in-place" | "not-needed";
+            /**
+             * @example [
+             *       "NG"
+             *     ]
+             */
+            countries: string[];
+            /** Format: date */
+            assessedOn?: string;
+        };
+        WitnessProtectionView: {
+            /** @enum {string} */
+            status: "needed" | "in-place" | "not-needed";
+            /**
+             * @example [
+             *       "NG"
+             *     ]
+             */
+            countries: string[];
+            /** Format: date */
+            assessedOn?: string;
+            /** Format: uuid */
+            recordId: string;
         };
     };
     responses: never;

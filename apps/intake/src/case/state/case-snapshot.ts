@@ -12,7 +12,16 @@ import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-saf
 import type { Statements } from './statements.js';
 
 /** What stops a return (G-08): people this very one, another file of the person, an order about its authority or its destination. */
-export const HALTS = ['stop', 'person-missing', 'same-person', 'papers-in-doubt', 'not-safe', 'authority', 'destination'] as const;
+export const HALTS = [
+  'stop',
+  'person-missing',
+  'same-person',
+  'papers-in-doubt',
+  'not-safe',
+  'referral',
+  'authority',
+  'destination',
+] as const;
 export type Halt = (typeof HALTS)[number];
 
 /** What the current revision says that the state and the guards read; the facts themselves are judged by the review. */

@@ -21,6 +21,7 @@ export const TURNS = [
   'earlier-file',
   'papers-in-doubt',
   'halted',
+  'protection-check',
   'objection',
   'child-along',
   'admission-anew',
@@ -187,6 +188,8 @@ function blockedTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): T
   if (standing.halts.includes('not-safe')) return NOT_SAFE;
   if (standing.halts.includes('same-person')) return EARLIER_FILE;
   if (standing.halts.includes('papers-in-doubt')) return PAPERS_IN_DOUBT;
+  if (standing.halts.includes('referral') && !standing.halts.some((halt) => halt === 'stop' || halt === 'person-missing'))
+    return turn('protection-check', 'identifier', 'Protection check pending. The return is on hold until the check is complete.', ['G-08']);
   if (standing.halts.length > 0)
     return turn('halted', 'senior-officer', 'The return is stopped. A senior officer decides whether to lift the stop.', ['G-08']);
   if (standingObjections(standing).length > 0) return turn('objection', 'senior-officer', 'An objection must be resolved.', ['G-07']);

@@ -33,7 +33,7 @@ export type RetractionRefusal = 'not-retractable' | 'already-retracted' | 'not-o
 export function retractionRefusal(act: RetractableAct, by: Retractor): RetractionRefusal | null {
   if (!Object.hasOwn(ACT_KINDS, act.kind)) return 'not-retractable';
   const { retractable } = ACT_KINDS[act.kind as ActKind];
-  if (retractable === 'never') return 'not-retractable';
+  if (retractable === 'never' || act.recordedBy === 'system|referral') return 'not-retractable';
   if (act.retracted) return 'already-retracted';
   const isInvited = by.organisation !== by.authority && !by.isMonitor;
   const side = act.isInherited === true ? by.authority : act.organisation;

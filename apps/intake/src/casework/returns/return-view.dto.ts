@@ -139,6 +139,15 @@ export class HintView {
   @ApiProperty() column!: string;
 }
 
+class FromReferralView {
+  /** Names of the facts whose value comes from a referral. */
+  @ApiProperty({ type: [String] }) facts!: readonly string[];
+  /** Those of them that cannot be changed on the return (`kept-by-referral`). Items can still be added to a list. */
+  @ApiProperty({ type: [String] }) kept!: readonly string[];
+  /** Evidence that comes from a referral. It cannot be retracted on the return. */
+  @ApiProperty({ type: [String], format: 'uuid' }) evidenceIds!: readonly string[];
+}
+
 /** Nobody knows it, and it was asked. */
 export class AskedView {
   @ApiProperty({ example: 'threatsReceived' }) fact!: string;
@@ -306,7 +315,7 @@ export class ReturnView {
   /** What stands between this person and a safe return, and whose turn it is. */
   @ApiProperty() turn!: TurnView;
   @ApiProperty(YOUR_TURN) yourTurn!: boolean;
-  /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing`, `not-safe` and `papers-in-doubt` here, the others on another file or by who ordered. */
+  /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing`, `not-safe` and `papers-in-doubt` here, `referral` by the referral mechanism, the others on another file or by who ordered. */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) halts!: readonly Halt[];
   /** Those of them that another senior officer than the reader has to end, who took part in the case (`separation-of-duties`). */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) haltsForOthers!: readonly Halt[];
@@ -318,6 +327,8 @@ export class ReturnView {
   @ApiProperty({ type: [OpenSafeguardView] }) openSafeguards!: readonly OpenSafeguardView[];
   @ApiProperty({ type: TravelWindowView, nullable: true }) travelWindow!: TravelWindowView | null;
   @ApiProperty(RECORD) facts!: Facts;
+  /** Absent unless a referral has filled something. */
+  @ApiPropertyOptional({ type: FromReferralView }) fromReferral?: FromReferralView;
   /** Facts that nobody knows although they were asked for: unknown to every rule. */
   @ApiProperty({ type: [AskedView] }) asked!: readonly AskedView[];
   @ApiProperty({ type: 'array', items: RECORD }) persons!: readonly PersonShown[];

@@ -14,6 +14,8 @@ import { presentSince, revisedAt } from '../../case/state/principal-since-sql.js
 import { DOUBTS_SO_FAR, JOIN_MISTAKES, MADE_FOR, NEW_DANGERS } from '../../registration/evidence/revision-history-sql.js';
 import type { TurnAbout } from '../../case/state/whose-turn.js';
 import type { NextStep } from '../../case/state/your-turn.js';
+import { FILLED } from '../../registration/referral-fill/filled-sql.js';
+import type { Filled } from '../../registration/referral-fill/filled.js';
 
 /** From now on only what happens later is new to this account. */
 export async function keepLook(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
@@ -107,6 +109,7 @@ interface StoredObjection {
 
 export interface DetailRow {
   readonly facts: Facts;
+  readonly filled: Filled | null;
   readonly newDangers: readonly NewDanger[];
   readonly doubts: readonly Doubt[];
   readonly persons: readonly CodedPerson[];
@@ -189,7 +192,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
             v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
             p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
             p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${CUT_SHORT}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
-            ${DOUBTS_SO_FAR} AS doubts,
+            ${DOUBTS_SO_FAR} AS doubts, ${FILLED} AS filled,
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
                       'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,

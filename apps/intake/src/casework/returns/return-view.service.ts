@@ -21,6 +21,7 @@ import type { CaseSnapshot, Halt } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { outdatedPapers } from '../../registration/evidence/evidence-on-file.js';
 import { isForPlan } from '../../registration/evidence/evidence-scope.js';
+import { filledFacts, keptFacts } from '../../registration/referral-fill/filled.js';
 import { loadProgress } from '../tasks/task-files.service.js';
 import { openView } from './open-safeguards-view.js';
 import { reviewView, supportView } from './other-services-view.js';
@@ -174,6 +175,7 @@ function view(
     openSafeguards: openView(standing, derived, facts),
     travelWindow,
     facts: seesAll ? facts : factsOfTheirs(facts, roles),
+    ...fromReferralView(detail, (name) => seesAll || isKnownTo(name, roles)),
     asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || isKnownTo(fact, roles)),
     persons: (detail?.persons ?? []).map((person) => (seesAll ? person : personOfTheirs(person, roles))),
     evidence: detail === undefined ? [] : evidenceViews(detail, texts),
@@ -196,6 +198,13 @@ function view(
     support: supportRequest === null || !isShown('return.support', roles) ? null : supportView(supportRequest, derived),
     approval: approvalView(standing, derived, roles),
   };
+}
+
+function fromReferralView(detail: DetailRow | undefined, isVisible: (fact: string) => boolean): Pick<ReturnView, 'fromReferral'> {
+  if (detail?.filled == null) return {};
+  const { filled, facts } = detail;
+  const names = { facts: filledFacts(filled, facts).filter(isVisible), kept: keptFacts(filled, facts).filter(isVisible) };
+  return { fromReferral: { ...names, evidenceIds: filled.evidenceIds } };
 }
 
 function approvalView(
@@ -227,7 +236,7 @@ function stopView(
 async function haltsBarredTo(tx: Tx, { returnId, halts }: CaseSnapshot, userId: string): Promise<Halt[]> {
   const found: Halt[] = [];
   for (const halt of new Set(halts)) {
-    if (halt === 'authority' || halt === 'destination') continue;
+    if (halt === 'authority' || halt === 'destination' || halt === 'referral') continue;
     const { barred } = await whoMay(tx, returnId, halt === 'same-person' ? 'earlier-file' : 'halted', userId);
     if (barred.includes(userId)) found.push(halt);
   }

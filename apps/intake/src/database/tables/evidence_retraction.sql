@@ -6,6 +6,14 @@ CREATE TRIGGER evidence_retraction_with_its_revision AFTER INSERT ON evidence_re
   EXECUTE FUNCTION refuse_late_evidence();
 
 ALTER TABLE evidence_retraction ENABLE ROW LEVEL SECURITY;
+CREATE POLICY evidence_retraction_by_referral ON evidence_retraction FOR INSERT TO intake_acts
+  WITH CHECK (
+    (SELECT current_setting('app.user_id', true) = 'system|referral')
+    AND EXISTS (
+      SELECT FROM evidence e
+      WHERE e.return_id = evidence_retraction.return_id AND e.evidence_id = evidence_retraction.evidence_id AND e.kind = 'EV-07'
+    )
+  );
 CREATE POLICY evidence_retraction_of_link ON evidence_retraction FOR INSERT TO intake_acts
   WITH CHECK (
     (SELECT app_has_role('senior-officer'))

@@ -14,6 +14,9 @@ CREATE TRIGGER planned_return_not_by_onlookers BEFORE UPDATE OF organisation, re
 CREATE TRIGGER planned_return_only_forward BEFORE UPDATE OF revision, submitted_at, party_id ON planned_return FOR EACH ROW
   WHEN (old.revision IS DISTINCT FROM new.revision OR old.submitted_at IS DISTINCT FROM new.submitted_at
   OR old.party_id IS DISTINCT FROM new.party_id) EXECUTE FUNCTION refuse_rewritten_return();
+CREATE TRIGGER planned_return_rechecks_referrals AFTER UPDATE OF revision, state ON planned_return FOR EACH ROW
+  WHEN (old.revision <> new.revision OR old.state <> new.state AND old.state IN ('refused', 'withdrawn', 'closed'))
+  EXECUTE FUNCTION recheck_referral_matches();
 CREATE CONSTRAINT TRIGGER planned_return_revision_settled AFTER UPDATE OF revision ON planned_return DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW WHEN (old.revision IS DISTINCT FROM new.revision AND old.revision > 0) EXECUTE FUNCTION reevaluate_after_revision();
 CREATE TRIGGER planned_return_state_justified BEFORE INSERT OR UPDATE ON planned_return FOR EACH ROW

@@ -1,4 +1,4 @@
-CREATE TRIGGER stop_holds_namesakes AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause <> 'same-person')
+CREATE TRIGGER stop_holds_namesakes AFTER INSERT ON stop FOR EACH ROW WHEN (new.cause NOT IN ('same-person', 'referral'))
   EXECUTE FUNCTION hold_name_matches();
 CREATE TRIGGER stop_touches_insert AFTER INSERT ON stop REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
   EXECUTE FUNCTION reevaluate_changed_returns();

@@ -1,4 +1,6 @@
-CREATE TRIGGER stop_end_by_another AFTER INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_conflicting_roles();
+CREATE TRIGGER stop_end_by_another AFTER INSERT ON stop_end FOR EACH ROW WHEN (new.ended_role <> 'system')
+  EXECUTE FUNCTION refuse_conflicting_roles();
+CREATE TRIGGER stop_end_kept_by_referral BEFORE INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_ending_referral_hold();
 CREATE TRIGGER stop_end_names_earlier_files BEFORE INSERT ON stop_end FOR EACH ROW EXECUTE FUNCTION refuse_unreviewed_links();
 CREATE TRIGGER stop_end_touches_insert AFTER INSERT ON stop_end REFERENCING NEW TABLE AS changed FOR EACH STATEMENT
   EXECUTE FUNCTION reevaluate_changed_returns();

@@ -47,7 +47,15 @@ export class StopController {
   @Allows('return.stop-end')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'nothing-stopped', 'several-stops', 'separation-of-duties', 'revision-changed', 'invalid-fields')
+  @ApiProblems(
+    'not-found',
+    'nothing-stopped',
+    'kept-by-referral',
+    'several-stops',
+    'separation-of-duties',
+    'revision-changed',
+    'invalid-fields',
+  )
   end(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,

@@ -74,6 +74,8 @@ export class StopService {
       { caseRef, revision, readMarks: dto.readMarks, right: 'return.stop-end' },
       async (tx, standing, now) => {
         const stops = await standingStops(tx, standing.returnId);
+        if (stops.length === 0 && standing.halts.includes('referral'))
+          throw new Problem('kept-by-referral', 409, 'A protection check is pending. The hold ends when that check is complete.');
         if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'This return has no active stop.');
         const stoppedBy = stops.map((stop) => stop.stoppedBy);
         await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);

@@ -130,6 +130,7 @@ export class SubjectExportService {
       marks: _marks,
       stops: _stops,
       ownEvidence: _filed,
+      fromReferral: _locks,
       ...view
     } = whole;
     const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);

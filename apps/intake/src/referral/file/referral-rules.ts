@@ -3,12 +3,13 @@ import type { ReferralState } from '@safeguard/contracts';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { identificationRule } from '../identification/identification-rule.js';
 import { identificationOf } from '../identification/identification.js';
+import { claimRule } from '../justice/claim-rule.js';
 import { welfareRule } from '../welfare/welfare-rule.js';
 import { closingOf, recordsOf } from './referral-file.js';
 import type { ReferralFile } from './referral-file.js';
 import type { ReferralAlert, ReferralRule } from './referral-rule.js';
 
-const REFERRAL_RULES: readonly ReferralRule[] = [identificationRule, welfareRule];
+const REFERRAL_RULES: readonly ReferralRule[] = [identificationRule, claimRule, welfareRule];
 
 export interface Derived {
   readonly state: ReferralState;

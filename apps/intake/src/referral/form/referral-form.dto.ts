@@ -21,14 +21,14 @@ const Language = (options = {}): PropertyDecorator =>
   Field(options, { type: String, example: 'vi' }, Matches(/^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/));
 
 /* `readDetails` checks identity and screening. The classes that end in Body only document them. */
-class ReferralNameBody {
+export class ReferralNameBody {
   @ApiPropertyOptional({ enum: NAME_KINDS }) kind?: string;
   @ApiPropertyOptional() given?: string;
   @ApiPropertyOptional() family?: string;
   @ApiPropertyOptional() full?: string;
 }
 
-class ReferralNumberBody {
+export class ReferralNumberBody {
   @ApiProperty({ example: 'passport' }) kind!: string;
   @ApiProperty() number!: string;
   @ApiPropertyOptional() country?: string;

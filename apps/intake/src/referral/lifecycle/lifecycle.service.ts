@@ -16,7 +16,7 @@ import type { ReferralAttachmentDto, ReferralRetractionDto } from './lifecycle.d
 import { retractionObstacle } from './retraction.js';
 
 /** Anything else in a second file would be lost by attaching it. */
-const ATTACHABLE_KINDS: readonly string[] = ['form', 'details', 'consent', 'age', 'access', 'answer-link', 'match-answer'];
+const ATTACHABLE_KINDS: readonly string[] = ['form', 'details', 'consent', 'age', 'access', 'answer-link', 'match-answer', 'match-answer'];
 
 function refuseUnlessKeeper(file: ReferralFile, caller: Caller): void {
   if (file.organisation !== caller.organisation)

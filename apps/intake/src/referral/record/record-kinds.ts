@@ -1,17 +1,23 @@
 import { IDENTIFICATION_KINDS } from '../identification/identification-kinds.js';
 import type { IdentificationRecords } from '../identification/identification-kinds.js';
+import { JUSTICE_KINDS } from '../justice/justice-records.js';
+import type { JusticeRecords } from '../justice/justice-records.js';
 import { WELFARE_KINDS } from '../welfare/welfare-kinds.js';
 import type { WelfareRecords } from '../welfare/welfare-kinds.js';
 import { FILE_KINDS } from './file-kinds.js';
 import type { FileRecords } from './file-kinds.js';
+import { MATCH_KINDS } from './match-kinds.js';
+import type { MatchRecords } from './match-kinds.js';
 import type { KindsOf } from './record-kind.js';
 
 /** Every kind of record in a referral file. Row-level security, retraction, the file view and the export follow from this table. */
-export interface RecordTypes extends FileRecords, IdentificationRecords, WelfareRecords {}
+export interface RecordTypes extends FileRecords, IdentificationRecords, JusticeRecords, MatchRecords, WelfareRecords {}
 
 export const RECORD_KINDS: KindsOf<RecordTypes> = {
   ...FILE_KINDS,
   ...IDENTIFICATION_KINDS,
+  ...JUSTICE_KINDS,
+  ...MATCH_KINDS,
   ...WELFARE_KINDS,
 };
 

@@ -12,6 +12,8 @@ import {
   ONCE_KNOWN,
   ONCE_OTHERWISE,
 } from '../evidence/revision-history-sql.js';
+import { FILLED } from '../referral-fill/filled-sql.js';
+import type { Filled } from '../referral-fill/filled.js';
 
 /** The current revision as it is stored: sealed parts as they are. */
 export interface StoredCase extends Situated {
@@ -26,6 +28,7 @@ export interface StoredCase extends Situated {
   readonly newDangers: readonly NewDanger[];
   readonly doubts: readonly Doubt[];
   readonly disclosedBefore: boolean;
+  readonly filled?: Filled;
   /** Whether anything was ever sealed, and is not erased. */
   readonly isSealed: boolean;
   readonly identities: readonly {
@@ -54,6 +57,7 @@ interface Row {
   once_known: Situated['onceKnown'];
   doubts: Doubt[];
   disclosed_before: boolean;
+  filled: Filled | null;
   is_sealed: boolean;
   identities: ({ personRef: string; sealed: string } & Record<'firstNames' | 'firstBirthDate' | 'formerNumbers', string | null>)[] | null;
   disclosure_revision: number | null;
@@ -93,7 +97,7 @@ const CURRENT = `
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
          ${HISTORY}, ARRAY(${ONCE_KNOWN}) AS once_known,
-         disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
+         disclosed_before(p.return_id), ${FILLED} AS filled, k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'firstBirthDate', encode(i.first_birth_date, 'base64'),
                    'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -161,6 +165,7 @@ function storedCaseOf(row: Row): StoredCase {
     onceKnown: row.once_known,
     doubts: row.doubts,
     disclosedBefore: row.disclosed_before,
+    ...(row.filled === null ? {} : { filled: row.filled }),
     isSealed: row.is_sealed,
     identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, firstBirthDate, formerNumbers }) => ({
       personRef,

@@ -31,6 +31,7 @@ import { bringsChildOrPlace, concludedAnew, dangersAfter, outdatedByDanger } fro
 import type { NewDanger, Situated } from '../evidence/new-risks.js';
 import { codedRecord, referredEvidence, statedPerson } from '../create/new-registration.js';
 import type { ReferredPerson } from '../create/new-registration.js';
+import type { Filled } from '../referral-fill/filled.js';
 import { evidenceEnds, overtakenFacts, prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -54,6 +55,8 @@ export interface CaseFile extends Situated {
   /** What counted when the revision was made, and was judged. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
+  /** Absent unless a referral is linked. */
+  readonly filled?: Filled;
 }
 
 /** What a revision would be. `before` and `after` are what two revisions are compared by. */

@@ -14,6 +14,7 @@ import type { Statement } from '../../person/facts/risk-indicators.js';
 import { withConsentTakenBack } from '../consent/consent-withdrawal.js';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
+import { refuseChangingKept, refuseRetractingKept } from '../referral-fill/kept-by-referral.service.js';
 import { withTracing } from './added-services.js';
 import { CaseFileService } from './case-file.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
@@ -79,7 +80,7 @@ export class RevisionService {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person`, `correction-on-the-way` and `word-of-the-person` 409, `invalid-fields` 422. */
+  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person`, `kept-by-referral`, `correction-on-the-way` and `word-of-the-person` 409, `invalid-fields` 422. */
   revise(caller: Caller, of: Omit<OfCase, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
     const right = { ...of, right: revising.right };
     const read = (standing: CaseSnapshot, now: Date): ReturnPatch => {
@@ -119,6 +120,7 @@ export class RevisionService {
     if (retracts.some((id) => !opened.file.evidence.some(({ evidenceId }) => evidenceId === id))) {
       throw new Problem('not-found', 404, 'This case has no such evidence, or it was already retracted.');
     }
+    refuseRetractingKept(opened.file, retracts);
     if (retracts.length > 0) refuseTakingBack(caller, standing, await originsOf(tx, standing.returnId, retracts));
     const today = dayOf(now);
     // Her no on a refused return made no revision. It comes with the next, and is no reason for one.
@@ -134,6 +136,7 @@ export class RevisionService {
     const ofChildren = await meantForChildren(tx, asked, outsider);
     const revived = onePerFact([...(await graveAgain(tx, asked)), ...(await warnedOfAgain(tx, asked))]);
     const { patch, problems, next } = revised(asked, correction.file, [...revived, ...ofChildren], refAt);
+    refuseChangingKept(asked, next);
     // What was left out as a repetition may be why the rest contradicts the file.
     if (problems.length > 0)
       throw fieldProblems([...problems, ...news.problems.filter((left) => problems.some(({ pointer }) => pointer === left.pointer))]);

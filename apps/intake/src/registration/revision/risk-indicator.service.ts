@@ -27,7 +27,7 @@ import { mayBeChildAlong } from '../evidence/new-risks.js';
 import { personsLeftOut } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
-import { saidByOthers } from './statement-authors.queries.js';
+import { enteredByAnybody, saidByOthers } from './statement-authors.queries.js';
 
 /** A change as it is asked for. */
 export interface Change {
@@ -183,4 +183,12 @@ export function withStatements({ file, patch }: Change, statements: readonly Sta
   if (names.length === statements.length) return own;
   const persons: readonly PersonInput[] = patch.persons ?? file.persons.map(({ personRef, role }) => ({ personRef, role }));
   return { ...own, persons: persons.map((person) => ({ ...person, ...valuesOf(of(person.personRef ?? '')) })) };
+}
+
+/** The day on which anybody last entered or repeated each of these facts of the principal. */
+export async function lastStatedOn(tx: Tx, returnId: string, names: readonly FactName[]): Promise<Partial<Record<FactName, string>>> {
+  if (names.length === 0) return {};
+  const said = [...(await enteredByAnybody(tx, returnId, names)), ...(await saidByOthers(tx, returnId, names))];
+  const oldestFirst = said.filter(({ companion }) => companion === null).sort((a, b) => a.saidOn.localeCompare(b.saidOn));
+  return Object.fromEntries(oldestFirst.map(({ name, saidOn }) => [name, saidOn]));
 }

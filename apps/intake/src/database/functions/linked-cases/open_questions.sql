@@ -124,7 +124,7 @@ BEGIN
     SELECT s.act_id
     FROM public.stop s
     WHERE s.return_id = of_return
-      AND s.cause NOT IN ('same-person', 'papers-in-doubt')
+      AND s.cause NOT IN ('same-person', 'papers-in-doubt', 'referral')
       AND NOT EXISTS (SELECT FROM public.stop_end e WHERE e.stop_id = s.stop_id AND NOT public.is_retracted(of_return, e.act_id))
     UNION
     SELECT c.act_id

@@ -1,0 +1,82 @@
+import type {
+  ADVICE_TOPICS,
+  ClaimRoute,
+  ClaimState,
+  LEGAL_AID_STATUSES,
+  OFFENCE_CATEGORIES,
+  OFFENCE_REVIEWERS,
+  OFFENCE_STATUSES,
+  PROCEEDINGS_BODIES,
+  PROCEEDINGS_STAGES,
+  REMEDY_FINDINGS,
+  WITNESS_PROTECTION_STATUSES,
+} from '@safeguard/contracts';
+import type { KindsOf, Reasons } from '../record/record-kind.js';
+
+export type OffenceStatus = (typeof OFFENCE_STATUSES)[number];
+
+/** A claim continues abroad only with all four. */
+export interface ArrangementsAbroad {
+  readonly representative: boolean;
+  readonly powerOfAttorney: boolean;
+  readonly safeContact: boolean;
+  readonly paymentRoute: boolean;
+}
+
+interface Coded<Facts> {
+  readonly facts: Facts;
+  readonly content: object;
+}
+
+/** The id of an offence or claim is that of its first record. Days are `YYYY-MM-DD`, and amounts are minor units. */
+export interface JusticeRecords {
+  'legal-aid': Coded<{ status: (typeof LEGAL_AID_STATUSES)[number] }>;
+  'legal-advice': Coded<{
+    advisedOn: string;
+    language: string;
+    topics: (typeof ADVICE_TOPICS)[number][];
+    remedyFinding?: (typeof REMEDY_FINDINGS)[number];
+  }>;
+  proceedings: Coded<{
+    stage: (typeof PROCEEDINGS_STAGES)[number];
+    statementGiven?: boolean;
+    presenceNeeded?: boolean;
+    confirmedBy?: (typeof PROCEEDINGS_BODIES)[number];
+    confirmedOn?: string;
+  }>;
+  'witness-protection': Coded<{ status: (typeof WITNESS_PROTECTION_STATUSES)[number]; countries: string[]; assessedOn?: string }>;
+  offence: {
+    facts: { category: (typeof OFFENCE_CATEGORIES)[number]; compelled: boolean; status: OffenceStatus };
+    content: { description?: string | undefined };
+  };
+  'offence-status': Coded<{ offenceId: string; status: OffenceStatus }>;
+  'non-punishment-review': {
+    facts: { offenceId: string; by: (typeof OFFENCE_REVIEWERS)[number]; reviewedOn: string };
+    content: { reasons: string };
+  };
+  claim: Coded<{ route: ClaimRoute; country: string; currency: string; limitationDate: string; amountClaimed?: number }>;
+  'claim-details': Coded<{ claimId: string; limitationDate?: string; amountClaimed?: number }>;
+  'claim-state': { facts: { claimId: string; state: ClaimState; on: string; amount?: number | undefined }; content: Reasons };
+  'claim-abroad': Coded<ArrangementsAbroad & { claimId: string }>;
+  'claim-payment': Coded<{ claimId: string; amount: number; paidOn: string }>;
+}
+
+const COUNSEL = ['representative', 'guardian'] as const;
+const SHARED = { addedBy: COUNSEL, readers: [...COUNSEL, 'identifier'] } as const;
+/** Whoever decides on identification learns nothing of offences or money. */
+const PRIVILEGED = { addedBy: COUNSEL, readers: COUNSEL } as const;
+
+export const JUSTICE_KINDS: KindsOf<JusticeRecords> = {
+  'legal-aid': SHARED,
+  'legal-advice': SHARED,
+  proceedings: SHARED,
+  'witness-protection': SHARED,
+  offence: PRIVILEGED,
+  'offence-status': PRIVILEGED,
+  'non-punishment-review': PRIVILEGED,
+  claim: PRIVILEGED,
+  'claim-details': PRIVILEGED,
+  'claim-state': PRIVILEGED,
+  'claim-abroad': PRIVILEGED,
+  'claim-payment': PRIVILEGED,
+};

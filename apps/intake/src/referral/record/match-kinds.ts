@@ -1,0 +1,13 @@
+import type { KindsOf, Reasons } from './record-kind.js';
+
+export interface MatchRecords {
+  /** An identifier's step on a match with a return. It does not name the return, which may be erased before the referral. */
+  'match-answer': {
+    facts: { readonly matchId: string; readonly answer: 'named' | 'same' | 'different' | 'retracted' };
+    content: Reasons;
+  };
+}
+
+export const MATCH_KINDS: KindsOf<MatchRecords> = {
+  'match-answer': { addedBy: ['identifier'], readers: ['identifier', 'representative', 'guardian', 'monitor'], isFinal: true },
+};

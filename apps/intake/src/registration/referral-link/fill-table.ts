@@ -1,0 +1,175 @@
+import { dayOf, standardExploitationTypes, UNDER_18 } from '@safeguard/contracts';
+import type { EvidenceKind, EvidenceOutcome, EvidenceRecord, FactName, Facts, FactValue, IssuerRole } from '@safeguard/contracts';
+import { usualEnd } from '../../person/facts/evidence-in-force.js';
+import { countsAsChild, hasConsent, personOf } from '../../referral/file/person.js';
+import type { ReferredPerson } from '../../referral/file/person.js';
+import { latestOf, recordsOf } from '../../referral/file/referral-file.js';
+import type { ReferralFile, ReferralRecord } from '../../referral/file/referral-file.js';
+import { identificationOf } from '../../referral/identification/identification.js';
+import type { Identification } from '../../referral/identification/identification.js';
+import { remedyStatusOf } from '../../referral/justice/claims.js';
+import { offencesOf } from '../../referral/justice/offences.js';
+import type { Offer } from '../referral-fill/plan-fill.js';
+
+export interface LinkedReturn {
+  readonly caseRef: string;
+  readonly facts: Facts;
+}
+
+interface Source extends Identification {
+  readonly file: ReferralFile;
+  readonly person: ReferredPerson;
+  readonly linked: LinkedReturn;
+}
+
+interface Paper {
+  readonly issuerRole: IssuerRole;
+  readonly validFrom: string;
+  /** The issuer recorded it personally. */
+  readonly isOwn: boolean;
+  readonly outcome?: EvidenceOutcome;
+}
+
+/** A row gives undefined where the referral has nothing to say. `needs` names the consent without which it is withheld. */
+type Row = { readonly needs?: 'CN-09' } & (
+  | { readonly fact: FactName; readonly value: (source: Source) => FactValue | undefined }
+  | { readonly evidence: EvidenceKind; readonly paper: (source: Source) => Paper | undefined }
+);
+
+const ASYLUM: Readonly<Record<string, string>> = {
+  wish: 'wishes-to-claim',
+  claimed: 'pending',
+  appeal: 'appeal-pending',
+  granted: 'protected',
+};
+const RESIDENCE: Readonly<Record<string, string>> = { requested: 'pending', valid: 'available' };
+
+const yesIf = (holds: boolean): string | undefined => (holds ? 'yes' : undefined);
+const yesOrNo = (answer: boolean | undefined): string | undefined => (answer === undefined ? undefined : answer ? 'yes' : 'no');
+const unlessEmpty = <List extends readonly unknown[]>(list: List): List | undefined => (list.length === 0 ? undefined : list);
+
+const issuedBy = (issuerRole: IssuerRole, record: ReferralRecord | undefined): Paper | undefined =>
+  record && { issuerRole, validFrom: dayOf(record.happenedAt), isOwn: true };
+
+const finalDecision = ({ status, decision }: Source): Identification['decision'] =>
+  status === 'confirmed' || status === 'refused' ? decision : undefined;
+
+/** It is favourable for a refusal too: without favourable evidence the fact would count as unknown. */
+function identificationRecord(source: Source): Paper | undefined {
+  const decision = finalDecision(source);
+  if (decision !== undefined)
+    return { issuerRole: 'competent-authority', validFrom: dayOf(decision.happenedAt), isOwn: decision.facts.source !== 'paper' };
+  const undertaking = recordsOf(source.file, 'undertaking').findLast(({ happenedAt }) => happenedAt >= source.roundStartedAt);
+  return issuedBy('competent-authority', undertaking);
+}
+
+function reflectionRecord({ file, reflection: { status, through } }: Source): Paper | undefined {
+  if (status === 'waived') return issuedBy('counsellor', latestOf(file, 'reflection-waiver'));
+  return status === 'ended' && through !== null ? { issuerRole: 'competent-authority', validFrom: through, isOwn: true } : undefined;
+}
+
+function isAgeInDoubt({ person: { ageGroup }, linked: { facts } }: Source): boolean {
+  const isAdultOnReturn = typeof facts.ageBand === 'string' && !UNDER_18.includes(facts.ageBand);
+  return ageGroup === 'in-doubt' || (ageGroup === 'child' && isAdultOnReturn);
+}
+
+function appointment({ file, person }: Source): Paper | undefined {
+  const guardian = countsAsChild(person.ageGroup) ? latestOf(file, 'guardian')?.facts : undefined;
+  return guardian && { issuerRole: guardian.appointedBy, validFrom: guardian.appointedOn, isOwn: false };
+}
+
+const adviceOn =
+  (topic: 'return' | 'remedies') =>
+  ({ file }: Source): Paper | undefined => {
+    const advice = recordsOf(file, 'legal-advice')
+      .filter(({ facts }) => facts.topics.includes(topic))
+      .toSorted((a, b) => a.facts.advisedOn.localeCompare(b.facts.advisedOn))
+      .at(-1);
+    return advice && { issuerRole: 'lawyer', validFrom: advice.facts.advisedOn, isOwn: advice.role === 'representative' };
+  };
+
+function conferenceMinutes({ file, linked }: Source): Paper | undefined {
+  const counts = ({ facts }: ReferralRecord<'conference'>): boolean =>
+    facts.caseRef === linked.caseRef && (facts.personHeard || facts.representativeHeard);
+  return issuedBy('nrm-lead', recordsOf(file, 'conference').findLast(counts));
+}
+
+/** Adverse while a reviewed charge or penalty is in force. Favourable only once every compelled offence is reviewed. */
+function nonPunishmentReview({ file }: Source): Paper | undefined {
+  const compelled = offencesOf(file).filter((offence) => offence.compelled);
+  const reviews = compelled.flatMap(({ review }) => review ?? []).toSorted((a, b) => a.facts.reviewedOn.localeCompare(b.facts.reviewedOn));
+  const isAdverse = compelled.some(({ review, isPunished }) => review !== undefined && isPunished);
+  const last = reviews.at(-1);
+  if (last === undefined || (!isAdverse && reviews.length < compelled.length)) return undefined;
+  const isOwn = last.facts.by === 'lawyer' && last.role === 'representative';
+  return { issuerRole: last.facts.by, validFrom: last.facts.reviewedOn, isOwn, outcome: isAdverse ? 'adverse' : 'favourable' };
+}
+
+function presenceStatement({ file }: Source): Paper | undefined {
+  const { confirmedBy, confirmedOn, presenceNeeded } = latestOf(file, 'proceedings')?.facts ?? {};
+  if (confirmedBy === undefined || confirmedOn === undefined) return undefined;
+  return { issuerRole: confirmedBy, validFrom: confirmedOn, isOwn: false, outcome: presenceNeeded === false ? 'favourable' : 'adverse' };
+}
+
+function witnessAssessment({ file, linked }: Source): Paper | undefined {
+  const { status, countries = [], assessedOn } = latestOf(file, 'witness-protection')?.facts ?? {};
+  const covers = status !== 'needed' && countries.some((country) => country === linked.facts.destinationCountry);
+  return covers && assessedOn !== undefined ? { issuerRole: 'witness-protection-unit', validFrom: assessedOn, isOwn: false } : undefined;
+}
+
+/** Everything that a referral can put on a return (docs/concepts/referral-link.md). Nothing else crosses. */
+const FILL_TABLE: readonly Row[] = [
+  { fact: 'identificationStatus', value: ({ status }) => (status === 'referred' ? 'indicators-noted' : status) },
+  { fact: 'identifyingBody', value: (source) => source.file.mechanism.description.bodies[finalDecision(source)?.facts.body ?? '']?.kind },
+  { fact: 'identificationChallenge', value: ({ challenge }) => challenge },
+  { evidence: 'EV-07', paper: identificationRecord },
+  { fact: 'reflectionStatus', value: ({ reflection }) => reflection.status },
+  { evidence: 'EV-08', paper: reflectionRecord },
+  { fact: 'residenceOption', value: ({ permit }) => RESIDENCE[permit.status] },
+  { fact: 'asylumStatus', value: ({ file }) => ASYLUM[latestOf(file, 'asylum')?.facts.status ?? 'none'] },
+  { fact: 'ageInDoubt', value: (source) => yesIf(isAgeInDoubt(source)) },
+  { fact: 'guardianAppointed', value: (source) => yesIf(appointment(source) !== undefined) },
+  { evidence: 'EV-19', paper: appointment },
+  { fact: 'legalAidGiven', value: (source) => yesIf(adviceOn('return')(source) !== undefined) },
+  { evidence: 'EV-11', paper: adviceOn('return') },
+  { evidence: 'EV-31', paper: conferenceMinutes },
+  { fact: 'remedyStatus', value: ({ file }) => remedyStatusOf(file) },
+  { evidence: 'EV-27', paper: adviceOn('remedies') },
+  { needs: 'CN-09', fact: 'exploitationTypes', value: ({ person }) => unlessEmpty(standardExploitationTypes(person.exploitationTypes)) },
+  { needs: 'CN-09', fact: 'traffickingPlaces', value: ({ person }) => unlessEmpty(person.places) },
+  { needs: 'CN-09', fact: 'debtOutstanding', value: ({ person }) => yesIf(person.screening['debt-bondage'] === 'yes') },
+  { needs: 'CN-09', fact: 'threatsReceived', value: ({ person }) => yesIf(person.screening.threats === 'yes') },
+  { needs: 'CN-09', fact: 'compelledOffences', value: ({ file }) => yesIf(offencesOf(file).some(({ compelled }) => compelled)) },
+  { needs: 'CN-09', evidence: 'EV-33', paper: nonPunishmentReview },
+  { needs: 'CN-09', fact: 'proceedings', value: ({ file }) => latestOf(file, 'proceedings')?.facts.stage },
+  { needs: 'CN-09', fact: 'gaveInformation', value: ({ file }) => yesOrNo(latestOf(file, 'proceedings')?.facts.statementGiven) },
+  { needs: 'CN-09', fact: 'presenceNeeded', value: ({ file }) => yesOrNo(latestOf(file, 'proceedings')?.facts.presenceNeeded) },
+  { needs: 'CN-09', evidence: 'EV-25', paper: presenceStatement },
+  { needs: 'CN-09', fact: 'witnessProtection', value: ({ file }) => latestOf(file, 'witness-protection')?.facts.status },
+  { needs: 'CN-09', evidence: 'EV-26', paper: witnessAssessment },
+];
+
+const recordOf = (kind: EvidenceKind, { issuerRole, validFrom, isOwn, outcome = 'favourable' }: Paper): EvidenceRecord => ({
+  ...{ kind, outcome, issuerRole, validFrom },
+  basis: isOwn ? 'issued' : 'shown',
+  validUntil: usualEnd(kind, validFrom),
+});
+
+/** What these referrals say about a return at an instant. Withdrawing consent to the referral (CN-08) withholds every row. */
+export function offerOf(files: readonly ReferralFile[], linked: LinkedReturn, now: Date): Offer {
+  const rows = files.flatMap((file) => {
+    const source = { ...identificationOf(file, now), file, linked, person: personOf(file) };
+    const isWithdrawn = recordsOf(file, 'consent').findLast(({ facts }) => facts.code === 'CN-08')?.facts.given === false;
+    return FILL_TABLE.map((row) => ({ row, source, withheld: isWithdrawn || (row.needs !== undefined && !hasConsent(file, row.needs)) }));
+  });
+  return {
+    facts: rows.flatMap(({ row, source, withheld }) => {
+      const value = 'fact' in row ? row.value(source) : undefined;
+      return 'fact' in row && value !== undefined ? [{ name: row.fact, value, withheld }] : [];
+    }),
+    evidence: rows.flatMap(({ row, source, withheld }) => {
+      const paper = 'evidence' in row ? row.paper(source) : undefined;
+      return 'evidence' in row && paper !== undefined ? [{ record: recordOf(row.evidence, paper), withheld }] : [];
+    }),
+  };
+}

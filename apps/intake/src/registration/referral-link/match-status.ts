@@ -1,0 +1,47 @@
+import { compareIdentities } from '../../person/identity/match.js';
+import type { FieldComparison, Match } from '../../person/identity/match.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+
+/** `index`: found by the blind index. `case-reference`: an identifier named the case. `return`: an officer referred from it. */
+export const MATCH_SOURCES = ['index', 'case-reference', 'return'] as const;
+export type MatchSource = (typeof MATCH_SOURCES)[number];
+
+/** The statuses that people see. A `candidate` is not scored yet, and an `unrelated` pair only shares a token. */
+export const SHOWN_STATUSES = ['open', 'linked', 'different'] as const;
+export type MatchStatus = (typeof SHOWN_STATUSES)[number] | 'candidate' | 'unrelated';
+
+interface Scored {
+  readonly status: MatchStatus;
+  readonly strength: Match['strength'];
+  readonly comparison: FieldComparison[];
+  readonly rejectedBy: string[];
+}
+
+const STRENGTHS: readonly Match['strength'][] = ['none', 'weak', 'strong'];
+const rankOf = ({ strength }: Pick<Match, 'strength'>): number => STRENGTHS.indexOf(strength);
+const sharesNumber = (fields: readonly FieldComparison[]): boolean =>
+  fields.some(({ field, agreement }) => field === 'number' && agreement === 'same');
+
+/** Where an identity cannot be read, a shared token counts as a weak match. */
+const UNREADABLE: Match = { strength: 'weak', weight: 0, fields: [] };
+
+/** The closest of the referred person's identities. */
+export function bestMatch(referred: readonly Identity[] | undefined, traveller: Identity | undefined): Match {
+  if (referred === undefined || traveller === undefined) return UNREADABLE;
+  const matches = referred.map((identity) => compareIdentities(identity, traveller));
+  return matches.toSorted((a, b) => rankOf(b) - rankOf(a) || b.weight - a.weight)[0] ?? compareIdentities({}, traveller);
+}
+
+/** Any match opens. A correction never weakens one, and stronger evidence reopens one that identifiers had rejected. */
+export function rescored(before: Scored, match: Match): Scored {
+  const { status, strength, comparison, rejectedBy } = before;
+  if (rankOf(match) < rankOf(before)) return { status, strength, comparison, rejectedBy };
+  const isStronger = rankOf(match) > rankOf(before) || (sharesNumber(match.fields) && !sharesNumber(comparison));
+  const score = { strength: match.strength, comparison: [...match.fields] };
+  if (isStronger && status !== 'linked') return { ...score, status: 'open', rejectedBy: [] };
+  return { ...score, status: status === 'candidate' ? 'unrelated' : status, rejectedBy };
+}
+
+/** A case that an identifier named by mistake, and that matches in nothing, needs no second opinion. */
+export const needsTwoIdentifiers = ({ source, strength }: { readonly source: MatchSource; readonly strength: string }): boolean =>
+  source !== 'case-reference' || strength !== 'none';

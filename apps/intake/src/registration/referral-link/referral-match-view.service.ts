@@ -1,0 +1,132 @@
+import { Injectable } from '@nestjs/common';
+import { caseNumberOf, referralNumberOf } from '@safeguard/contracts';
+import { purposeOf } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { decodePosition, encodeCursor, inContext, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, NotYours } from '@safeguard/platform';
+import { In, LessThan } from 'typeorm';
+import { personOf } from '../../referral/file/person.js';
+import { ReferralFiles } from '../../referral/file/referral-files.service.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { referralActor } from '../referral-fill/referral-fill.service.js';
+import { CaseFileService } from '../revision/case-file.service.js';
+import { SHOWN_STATUSES } from './match-status.js';
+import type {
+  ComparedPersonView,
+  MatchComparisonView,
+  ReferralMatchListView,
+  ReferralMatchQuery,
+  ReferralMatchView,
+} from './referral-match.dto.js';
+import { ReferralMatch } from './referral-match.entity.js';
+import { returnToMatch } from './referral-match.queries.js';
+import type { ReturnToMatch } from './referral-match.queries.js';
+import { travellerIdentity } from './referral-sync.service.js';
+
+export const noSuchMatch = (): NotYours => new NotYours('This referral has no such match.');
+
+export const matchView = (match: ReferralMatch, { userId, roles }: Caller): ReferralMatchView => ({
+  matchId: match.matchId,
+  referralId: match.referralId,
+  referralNumber: referralNumberOf(match.referralId),
+  caseRef: match.caseRef,
+  caseNumber: caseNumberOf(match.caseRef),
+  authority: match.authority,
+  personRole: match.personRole,
+  source: match.source,
+  strength: match.strength,
+  fields: match.comparison,
+  status: match.status,
+  holdsReturn: match.holds,
+  awaitsSecondIdentifier: match.status === 'open' && match.rejectedBy.length > 0,
+  answeredByYou: match.rejectedBy.includes(userId),
+  conflicts: roles.includes('monitor') ? [] : match.conflicts,
+  contradictsWithheld: match.status === 'linked' && match.holds && match.personRole === 'principal',
+  foundAt: match.foundAt.toISOString(),
+  decidedAt: match.decidedAt?.toISOString() ?? null,
+});
+
+/** A match of this referral with its return. It needs the system context. `not-found` 404. */
+export async function matchWithReturn(tx: Tx, referralId: string, matchId: string): Promise<[ReferralMatch, ReturnToMatch]> {
+  const match = await tx.getRepository(ReferralMatch).findOneBy({ referralId, matchId, status: In(SHOWN_STATUSES) });
+  const found = match === null ? undefined : await returnToMatch(tx, match.caseRef);
+  if (match === null || found === undefined) throw noSuchMatch();
+  return [match, found];
+}
+
+/** Leaves out contact details: they never cross in either direction. */
+const identifying = (identities: readonly Identity[]): Pick<ComparedPersonView, 'names' | 'birthDate' | 'numbers'> => ({
+  names: identities.flatMap(({ names = [] }) => names),
+  birthDate: identities.find(({ birthDate }) => birthDate !== undefined)?.birthDate ?? null,
+  numbers: identities.flatMap(({ numbers = [], documents = [] }) => [...numbers, ...documents]),
+});
+
+async function pageOf(tx: Tx, caller: Caller, query: ReferralMatchQuery, referralId?: string): Promise<ReferralMatchListView> {
+  const { limit = 50, cursor, holding } = query;
+  const filter = {
+    status: In(SHOWN_STATUSES),
+    ...(referralId !== undefined && { referralId }),
+    ...(holding === 'true' && { holds: true }),
+  };
+  const last = cursor === undefined ? undefined : decodePosition(cursor);
+  const where =
+    last === undefined
+      ? filter
+      : [
+          { ...filter, foundAt: LessThan(new Date(last.at)) },
+          { ...filter, foundAt: new Date(last.at), matchId: LessThan(last.id) },
+        ];
+  const rows = await tx.getRepository(ReferralMatch).find({ where, order: { foundAt: 'DESC', matchId: 'DESC' }, take: limit + 1 });
+  const items = rows.slice(0, limit).map((match) => matchView(match, caller));
+  const end = rows.length > limit ? items.at(-1) : undefined;
+  return { items, nextCursor: end === undefined ? null : encodeCursor([end.foundAt, end.matchId]) };
+}
+
+/** Shows matches to identifiers, the person's lawyer and guardian, and monitors. */
+@Injectable()
+export class ReferralMatchViewService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly referrals: ReferralFiles,
+    private readonly files: CaseFileService,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Row-level security decides which matches the caller sees. */
+  list(caller: Caller, query: ReferralMatchQuery): Promise<ReferralMatchListView> {
+    return this.transactions.run(caller, async (tx) => {
+      const page = await pageOf(tx, caller, query);
+      const shown = page.items.map(({ referralId }) => referralId);
+      await recordList(tx, { action: 'referral.read-matches', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
+      return page;
+    });
+  }
+
+  listOf(caller: Caller, referralId: string, query: ReferralMatchQuery): Promise<ReferralMatchListView> {
+    return this.referrals.read(caller, referralId, 'referral.read-matches', ({ tx }) => pageOf(tx, caller, query, referralId));
+  }
+
+  /** The access is logged on both files, because the traveller may be somebody else. */
+  compare(caller: Caller, referralId: string, matchId: string): Promise<MatchComparisonView> {
+    return this.referrals.read(caller, referralId, 'referral.link', async ({ tx, file }) => {
+      const [match, { returnId, caseRef, organisation }] = await matchWithReturn(tx, referralId, matchId);
+      const opened = await inContext(tx, referralActor(organisation), () => this.files.open(tx, returnId));
+      if (opened === undefined) throw noSuchMatch();
+      const access = { action: 'return.read-identity', caller, subject: caseRef, detail: { purpose: 'safeguard-review' } };
+      await inContext(tx, caller, () => recordAudit(tx, access, this.clock.now()));
+      const { facts, persons } = opened.file;
+      const traveller = persons.find(({ personRef }) => personRef === match.personRef);
+      const { gender, nationalities } = personOf(file);
+      return {
+        match: matchView(match, caller),
+        referral: { ...identifying(await this.referrals.identitiesOf(file)), gender, nationalities },
+        return: {
+          ...identifying([travellerIdentity(opened.file, match.personRef) ?? {}]),
+          gender: traveller === undefined || traveller.gender === 'unknown' ? null : traveller.gender,
+          nationalities: traveller?.role === 'principal' ? ((facts.nationalities as readonly string[] | undefined) ?? []) : [],
+        },
+      };
+    });
+  }
+}

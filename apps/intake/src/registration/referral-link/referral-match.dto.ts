@@ -1,0 +1,81 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { PageQuery } from '@safeguard/platform';
+import { IsIn, IsOptional } from 'class-validator';
+import { OneOf, OPTIONAL, ReferralAnswerView, ReferralReasonsDto, Text, Uuid } from '../../referral/fields.dto.js';
+import { ReferralNameBody, ReferralNumberBody } from '../../referral/form/referral-form.dto.js';
+import { FieldComparisonView } from '../matching/identity-match.dto.js';
+import { MATCH_SOURCES, SHOWN_STATUSES } from './match-status.js';
+
+const ID = { format: 'uuid' };
+
+export class ReferralMatchQuery extends PageQuery {
+  /** `true`: only matches that hold their return now. */
+  @ApiPropertyOptional({ type: Boolean }) @IsOptional() @IsIn(['true', 'false']) holding?: string;
+}
+
+export class ReferredTravellerQuery {
+  /** Whom on the return the form is about. The principal if left out. */
+  @Uuid(OPTIONAL) personRef?: string;
+}
+
+export class NamedCaseDto {
+  /** The case number (`R-4821-0937-5512`) or the case reference of a return. */
+  @Text(60) case!: string;
+}
+
+export class MatchAnswerDto extends ReferralReasonsDto {
+  @OneOf(['same', 'different']) answer!: 'same' | 'different';
+}
+
+/** It holds no name, birth date or document number. */
+export class ReferralMatchView {
+  @ApiProperty(ID) matchId!: string;
+  @ApiProperty(ID) referralId!: string;
+  @ApiProperty() referralNumber!: string;
+  @ApiProperty(ID) caseRef!: string;
+  @ApiProperty() caseNumber!: string;
+  /** Whose return it was when the match was found. */
+  @ApiProperty() authority!: string;
+  /** A linked companion holds the return until they are taken off it and get a return of their own. */
+  @ApiProperty({ enum: ['principal', 'accompanying'] }) personRole!: string;
+  @ApiProperty({ enum: MATCH_SOURCES }) source!: string;
+  @ApiProperty({ enum: ['strong', 'weak', 'none'] }) strength!: string;
+  @ApiProperty({ type: [FieldComparisonView] }) fields!: readonly FieldComparisonView[];
+  @ApiProperty({ enum: SHOWN_STATUSES }) status!: string;
+  @ApiProperty() holdsReturn!: boolean;
+  /** One identifier has answered `different`. */
+  @ApiProperty() awaitsSecondIdentifier!: boolean;
+  /** The reader has answered `different`. */
+  @ApiProperty() answeredByYou!: boolean;
+  /** Facts of which the return warns while the referral reassures. Empty for a monitor. */
+  @ApiProperty({ type: [String] }) conflicts!: readonly string[];
+  /** The return denies a warning that the person has not agreed to share (CN-09). */
+  @ApiProperty() contradictsWithheld!: boolean;
+  @ApiProperty({ format: 'date-time' }) foundAt!: string;
+  @ApiProperty({ type: String, format: 'date-time', nullable: true }) decidedAt!: string | null;
+}
+
+export class ReferralMatchListView {
+  /** Newest first. */
+  @ApiProperty({ type: [ReferralMatchView] }) items!: readonly ReferralMatchView[];
+  @ApiProperty({ type: String, nullable: true }) nextCursor!: string | null;
+}
+
+export class AnsweredMatchView extends ReferralAnswerView {
+  @ApiProperty() match!: ReferralMatchView;
+}
+
+export class ComparedPersonView {
+  /** With aliases, and names that were corrected. */
+  @ApiProperty({ type: [ReferralNameBody] }) names!: readonly ReferralNameBody[];
+  @ApiProperty({ type: String, nullable: true }) birthDate!: string | null;
+  @ApiProperty({ type: [ReferralNumberBody] }) numbers!: readonly ReferralNumberBody[];
+  @ApiProperty({ type: String, nullable: true }) gender!: string | null;
+  @ApiProperty({ type: [String] }) nationalities!: readonly string[];
+}
+
+export class MatchComparisonView {
+  @ApiProperty() match!: ReferralMatchView;
+  @ApiProperty() referral!: ComparedPersonView;
+  @ApiProperty() return!: ComparedPersonView;
+}

@@ -1,0 +1,53 @@
+import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
+
+/* All of these need the system context. */
+
+export interface ReturnToMatch {
+  readonly returnId: string;
+  readonly caseRef: string;
+  readonly organisation: string;
+}
+
+export async function returnToMatch(tx: Tx, caseRef: string | null, digits: string | null = null): Promise<ReturnToMatch | undefined> {
+  const sql = 'SELECT return_id AS "returnId", case_ref AS "caseRef", organisation FROM return_to_match($1, $2)';
+  return (await tx.query<ReturnToMatch[]>(sql, [caseRef, digits]))[0];
+}
+
+export async function findReturnsOf(tx: Tx, referralId: string): Promise<void> {
+  await tx.query('SELECT find_returns_of_referral($1)', [referralId]);
+}
+
+/** Links are always due after a change of the referral, and other matches only if the identity has changed. */
+export async function markDue(
+  tx: Tx,
+  referralId: string,
+  change: { readonly identity: boolean; readonly retraction: boolean },
+): Promise<void> {
+  await tx.query(
+    `UPDATE referral_match SET is_due = true, has_retraction = has_retraction OR $3 AND status = 'linked'
+      WHERE referral_id = $1 AND (status = 'linked' OR $2)`,
+    [referralId, change.identity, change.retraction],
+  );
+}
+
+/** Hands the open matches and the links of a duplicate file to the file that it was attached to. */
+export async function moveMatches(tx: Tx, from: string, to: string): Promise<void> {
+  await tx.query(
+    `INSERT INTO referral_match AS m (referral_id, return_id, person_ref, case_ref, authority, person_role, source, status, strength,
+                                      comparison, is_settled, found_at, decided_at)
+     SELECT $2, return_id, person_ref, case_ref, authority, person_role, source, status, strength, comparison, is_settled, found_at, decided_at
+       FROM referral_match WHERE referral_id = $1 AND status IN ('open', 'linked')
+         ON CONFLICT (referral_id, person_ref) DO UPDATE
+        SET status = excluded.status, is_settled = excluded.is_settled, found_at = excluded.found_at,
+            decided_at = excluded.decided_at, rejected_by = '{}', is_due = true
+      WHERE m.status <> 'linked'`,
+    [from, to],
+  );
+  await tx.query('DELETE FROM referral_match WHERE referral_id = $1', [from]);
+}
+
+export function dueReturns(tx: Tx, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
+  const sql = 'SELECT DISTINCT case_ref AS "caseRef" FROM referral_match WHERE is_due AND case_ref <> ALL ($2::uuid[]) LIMIT $1';
+  return tx.query(sql, [limit, except]);
+}

@@ -1,0 +1,207 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { inContext, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
+import { In } from 'typeorm';
+import { raised, subjectOf, thisTime } from '../../case/act/alert-messages.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import { notFound } from '../../case/act/roles-on-case.service.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
+import { CaseStateService } from '../../case/state/case-state.service.js';
+import { deriveState } from '../../case/state/return-state.js';
+import { paperFor } from '../../person/facts/risk-indicators.js';
+import { closingOf } from '../../referral/file/referral-file.js';
+import type { ReferralFile } from '../../referral/file/referral-file.js';
+import { ReferralFiles } from '../../referral/file/referral-files.service.js';
+import type { ReferralChange } from '../../referral/file/referral-store.service.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { isUnreadable } from '../../vault/key-store/key-store.service.js';
+import { referralActor, ReferralFillService } from '../referral-fill/referral-fill.service.js';
+import type { FillResult } from '../referral-fill/referral-fill.service.js';
+import { haltedOnTheWay } from '../revision/case-alerts.js';
+import { CaseFileService } from '../revision/case-file.service.js';
+import type { OpenedCase } from '../revision/case-file.service.js';
+import type { CaseFile } from '../revision/next-revision.js';
+import { offerOf } from './fill-table.js';
+import { bestMatch, rescored } from './match-status.js';
+import { ReferralMatch } from './referral-match.entity.js';
+import { dueReturns, findReturnsOf, markDue, moveMatches, returnToMatch } from './referral-match.queries.js';
+import type { ReturnToMatch } from './referral-match.queries.js';
+
+const RETURNS_AT_ONCE = 20;
+
+/** A revision would reopen a refusal, and an ended case takes none. The database has them filled when they resume. */
+const NOT_FILLED: readonly string[] = ['refused', 'withdrawn', 'closed'];
+const UNCHANGED: FillResult = { conflicts: [], overruled: false, contradictsWithheld: false, released: [], messages: [] };
+
+export interface LockedReturn {
+  readonly standing: CaseSnapshot;
+  readonly opened: OpenedCase;
+}
+
+interface MatchOfFile {
+  readonly match: ReferralMatch;
+  readonly file: ReferralFile;
+}
+
+/** With the names and numbers that corrections removed, so that a correction hides nobody. Undefined if there is none to read. */
+export function travellerIdentity({ identities, beforeCorrection }: CaseFile, personRef: string): Identity | undefined {
+  const [identity, former = {}] = [identities.get(personRef), beforeCorrection.get(personRef)];
+  if (identity === undefined) return undefined;
+  const names = [...(identity.names ?? []), ...(former.names ?? [])];
+  return { ...identity, names, numbers: [...(identity.numbers ?? []), ...(former.numbers ?? [])] };
+}
+
+/**
+ * Brings a return up to date with the referrals that match it: scores its matches and fills it from its links. The database finds the
+ * candidates, marks what is due, places the hold, and refuses approval and departure while anything is due.
+ */
+@Injectable()
+export class ReferralSyncService implements OnModuleInit {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly referrals: ReferralFiles,
+    private readonly cases: CaseActService,
+    private readonly states: CaseStateService,
+    private readonly files: CaseFileService,
+    private readonly fills: ReferralFillService,
+    private readonly clock: Clock,
+  ) {}
+
+  onModuleInit(): void {
+    this.referrals.listen({ changed: (tx, change) => this.referralChanged(tx, change) });
+  }
+
+  /** Works off a portion of the returns that are due, and returns how many. */
+  async syncDue(portions: Portions): Promise<number> {
+    const due = await this.transactions.run(SYSTEM, (tx) => portions.take(RETURNS_AT_ONCE, (portion) => dueReturns(tx, portion)));
+    for (const { caseRef } of due) {
+      await this.syncOne(caseRef).catch((error: unknown) => {
+        portions.setAside(caseRef, error);
+      });
+    }
+    return due.length;
+  }
+
+  /** Locks and decrypts a return of any authority. Call it in the system context, before touching the return's matches. */
+  lock(tx: Tx, { returnId, organisation }: ReturnToMatch): Promise<LockedReturn> {
+    return inContext(tx, referralActor(organisation), async () => {
+      const [standing] = await this.states.load(tx, [returnId]);
+      const opened = await this.files.open(tx, returnId);
+      if (standing === undefined || opened === undefined) throw notFound();
+      return { standing, opened };
+    });
+  }
+
+  /** Call it in the system context. `locked` shows the return before any of its matches changed in this transaction. */
+  async sync(tx: Tx, locked: LockedReturn, now: Date): Promise<void> {
+    const { standing, opened } = locked;
+    const repository = tx.getRepository(ReferralMatch);
+    // A referral that changes now waits for this lock, and then marks its matches due again.
+    const matches = await repository.find({
+      where: { returnId: standing.returnId },
+      order: { foundAt: 'ASC', matchId: 'ASC' },
+      lock: { mode: 'pessimistic_write' },
+    });
+    const files = await this.referrals.load(tx, [...new Set(matches.map(({ referralId }) => referralId))]);
+    const all = matches.flatMap((match) =>
+      files.filter(({ referralId }) => referralId === match.referralId).map((file) => ({ match, file })),
+    );
+    for (const each of all.filter(({ match }) => match.isDue && match.status !== 'linked')) await this.score(tx, each, opened.file, now);
+
+    const isFilled = !NOT_FILLED.includes(deriveState(standing, now).state);
+    const links = all.filter(({ match }) => match.status === 'linked');
+    const filled = isFilled ? await this.fill(tx, locked, links, now) : UNCHANGED;
+    for (const link of links) await this.settle(tx, link, opened.file, filled, now);
+    await repository.update(
+      { matchId: In(matches.map(({ matchId }) => matchId)) },
+      { isDue: false, ...(isFilled && { hasRetraction: false }) },
+    );
+
+    const isHeld = await repository.existsBy({ returnId: standing.returnId, holds: true });
+    const wasHeld = standing.halts.includes('referral');
+    if (isHeld === wasHeld && filled.messages.length === 0) return;
+    const isRetracted = filled.released.length > 0 && matches.some(({ hasRetraction }) => hasRetraction);
+    const reasons = ['warning-unsaid', ...new Set(filled.released.map(paperFor))];
+    await inContext(tx, referralActor(standing.organisation), async () => {
+      await this.states.announce(tx, [
+        ...filled.messages,
+        ...(isHeld && !wasHeld ? haltedOnTheWay(standing, ['G-08'], now) : []),
+        ...(isRetracted ? [raised('AL-37', standing, { at: now, subject: thisTime(now), reasons })] : []),
+      ]);
+      await this.states.rederive(tx, [standing.returnId], now);
+    });
+  }
+
+  /** AL-53 for a match that waits for an identifier. */
+  alertOpen(tx: Tx, file: ReferralFile, matchId: string, now: Date): Promise<void> {
+    return this.referrals.alert(tx, file, { code: 'AL-53', subject: subjectOf(matchId), reasons: ['match'] }, now);
+  }
+
+  private async referralChanged(tx: Tx, { file, added, retracted, now }: ReferralChange): Promise<void> {
+    // Whoever answers a match brings its return up to date.
+    if (added.length > 0 && added.every(({ kind }) => kind === 'match-answer')) return;
+    const attachedTo = closingOf(file)?.facts.attachedTo;
+    if (attachedTo !== undefined) return added.some(({ kind }) => kind === 'closing') ? this.attach(tx, file, attachedTo, now) : undefined;
+    const identity = [...added, ...retracted].some(({ kind }) => ['form', 'details', 'closing', 'reopening'].includes(kind));
+    await markDue(tx, file.referralId, { identity, retraction: retracted.length > 0 });
+    if (identity) await findReturnsOf(tx, file.referralId);
+  }
+
+  private async attach(tx: Tx, duplicate: ReferralFile, referralId: string, now: Date): Promise<void> {
+    const openOf = (id: string): Promise<ReferralMatch[]> => tx.getRepository(ReferralMatch).findBy({ referralId: id, status: 'open' });
+    for (const { matchId } of await openOf(duplicate.referralId))
+      await this.referrals.clear(tx, duplicate, 'AL-53', subjectOf(matchId), now);
+    await moveMatches(tx, duplicate.referralId, referralId);
+    for (const file of await this.referrals.load(tx, [referralId]))
+      for (const { matchId } of await openOf(referralId)) await this.alertOpen(tx, file, matchId, now);
+  }
+
+  private async syncOne(caseRef: string): Promise<void> {
+    const found = await this.transactions.run(SYSTEM, (tx) => returnToMatch(tx, caseRef));
+    if (found === undefined) return;
+    await this.cases.withKeys(referralActor(found.organisation), { caseRef, right: 'return.read' }, () =>
+      this.transactions.run(SYSTEM, async (tx) => this.sync(tx, await this.lock(tx, found), this.clock.now())),
+    );
+  }
+
+  private async score(tx: Tx, { match, file }: MatchOfFile, caseFile: CaseFile, now: Date): Promise<void> {
+    // The file that a duplicate was attached to has its identity, and matches in its place.
+    const identities = closingOf(file)?.facts.attachedTo === undefined ? await this.readableIdentities(file) : [];
+    const score = rescored(match, bestMatch(identities, travellerIdentity(caseFile, match.personRef)));
+    const opens = score.status === 'open' && match.status !== 'open';
+    await tx.getRepository(ReferralMatch).update(match.matchId, { ...score, ...(opens && { foundAt: now, decidedAt: null }) });
+    if (opens) await this.alertOpen(tx, file, match.matchId, now);
+  }
+
+  private readableIdentities(file: ReferralFile): Promise<Identity[] | undefined> {
+    return this.referrals.identitiesOf(file).catch((error: unknown) => {
+      if (isUnreadable(error)) return undefined;
+      throw error;
+    });
+  }
+
+  private fill(tx: Tx, { standing, opened }: LockedReturn, links: readonly MatchOfFile[], now: Date): Promise<FillResult> {
+    const { facts, persons, filled } = opened.file;
+    const principal = persons.find(({ role }) => role === 'principal')?.personRef;
+    const files = links.filter(({ match }) => match.personRef === principal).map(({ file }) => file);
+    if (files.length === 0 && filled === undefined) return Promise.resolve(UNCHANGED);
+    const offer = offerOf(files, { caseRef: standing.caseRef, facts }, now);
+    return inContext(tx, referralActor(standing.organisation), () => this.fills.fill(tx, standing, opened, offer, now));
+  }
+
+  /** A link keeps holding the return while its person is only a companion, or the return denies a withheld warning. */
+  private async settle(tx: Tx, { match, file }: MatchOfFile, { persons }: CaseFile, filled: FillResult, now: Date): Promise<void> {
+    const role = persons.find(({ personRef }) => personRef === match.personRef)?.role;
+    const { conflicts, overruled, contradictsWithheld } = role === 'principal' ? filled : UNCHANGED;
+    const isSettled = role !== 'accompanying' && !contradictsWithheld;
+    await tx.getRepository(ReferralMatch).update(match.matchId, { isSettled, conflicts: [...conflicts] });
+    const isNewlyHeld = !isSettled && (match.isSettled || match.decidedAt?.getTime() === now.getTime());
+    if (overruled || isNewlyHeld || conflicts.some((name) => !match.conflicts.includes(name))) {
+      const subject = `${subjectOf(match.matchId)}-${thisTime(now)}`;
+      await this.referrals.alert(tx, file, { code: 'AL-53', subject, reasons: ['conflict'] }, now);
+    }
+  }
+}

@@ -1,0 +1,17 @@
+import { Injectable } from '@nestjs/common';
+import { DueTasks } from '@safeguard/platform';
+import { Mechanisms } from '../../referral/mechanism/mechanisms.service.js';
+import { ReferralSyncService } from './referral-sync.service.js';
+
+const EVERY_MS = 1_000;
+/** Files outlive a mechanism that was taken out of the configuration. */
+const WITHOUT_MECHANISM_MS = 60_000;
+
+@Injectable()
+export class ReferralSyncWorker extends DueTasks {
+  constructor(sync: ReferralSyncService, mechanisms: Mechanisms) {
+    super(mechanisms.all.length > 0 ? EVERY_MS : WITHOUT_MECHANISM_MS, [
+      { name: 'returns that match a referral', run: (portions) => sync.syncDue(portions), byAnyClock: true },
+    ]);
+  }
+}
