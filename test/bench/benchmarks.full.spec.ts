@@ -14,6 +14,7 @@ const BENCHMARKS: [name: string, sizes: NodeJS.ProcessEnv, end: RegExp][] = [
   ['saga', { SAGA_WARM_UP: '5', SAGA_CASES: '20', SAGA_SECONDS: '1' }, /ready at 100\/s: \d.*$/],
   ['identity', { IDENTITY_PERSONS: '1000' }, /sealed \/ clear: [\d.]+$/],
   ['matching', { MATCHING_PARTNERS: '100', MATCHING_CASES: '20' }, /Execution Time: .*$/],
+  ['referrals', { REFERRALS: '2500', REFERRALS_ROUNDS: '5' }, /highest ratio: [\d.]+; target 1.5$/],
   ['replay', { REPLAY_REVIEWS: '100' }, /America\/Los_Angeles.*exit 0, \d+ MB$/],
   ['console', { CONSOLE_RETURNS: '200', CONSOLE_RUNS: '1', CONSOLE_CHANGES: '1' }, /is seen, .*\n +the longest .*$/],
   ['start', {}, /gateway idle: \d+ MB.*$/],

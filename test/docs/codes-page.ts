@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
 import type { GuardCode } from '../../apps/intake/src/case/clearance/clearance.js';
-import { CONSENT_CODES } from '../../apps/intake/src/person/consent-facts.js';
+import type { ReferralConsentCode } from '@safeguard/contracts';
+import type { CONSENT_CODES } from '../../apps/intake/src/person/consent-facts.js';
 import { PROCESS_RULES } from '../../apps/intake/src/person/rules/process-rules.js';
 import type { TimerCode } from '../../apps/intake/src/person/rules/process-rules.js';
 import { UNTRACEABLE } from '../../apps/intake/src/travel/closing/closing-reason.js';
@@ -32,7 +33,7 @@ const GUARDS: Readonly<Record<GuardCode, string>> = {
   'G-14': 'The family travels together, or a separation was decided.',
 };
 
-const CONSENTS: Readonly<Record<(typeof CONSENT_CODES)[number], readonly [purpose: string, withdrawal: string]>> = {
+const CONSENTS: Readonly<Record<(typeof CONSENT_CODES)[number] | ReferralConsentCode, readonly [purpose: string, withdrawal: string]>> = {
   'CN-01': ['The return itself', 'SG-23 opens'],
   'CN-02': ['Giving name and contact details to the partner', 'The handover closes, and departure is blocked'],
   'CN-03': ['Telling authorities at the destination more than travel documents need', 'Evidence requests to them close'],
@@ -40,6 +41,9 @@ const CONSENTS: Readonly<Record<(typeof CONSENT_CODES)[number], readonly [purpos
   'CN-05': ['Follow-up visits or calls', 'Visits end'],
   'CN-06': ['Showing the identity to monitors', 'Monitors no longer see it'],
   'CN-07': ['Anonymous use for research', 'The case is no longer counted'],
+  'CN-08': ['The referral (recorded on a referral)', 'All sharing stops; identification goes on'],
+  'CN-09': ['Giving trafficking and criminal-case facts from a referral to a return', 'They are no longer shared'],
+  'CN-10': ['Sending a referral to a named recipient abroad', 'Nothing more is sent'],
 };
 
 /** `{ workingDays: 3 }` becomes "3 working days". */
@@ -104,7 +108,7 @@ ${table(['Code', 'Limit', 'Period'], timeLimits(catalogue))}
 
 ${table(
   ['Code', 'Consent to', 'After withdrawal'],
-  CONSENT_CODES.map((consent) => [consent, ...CONSENTS[consent]]),
+  Object.entries(CONSENTS).map(([consent, texts]) => [consent, ...texts]),
 )}
 
 ## Evidence

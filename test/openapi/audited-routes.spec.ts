@@ -8,7 +8,7 @@ const SERVICES = /(?<=\/api\/(?:audit|dead-letters)\/)(?:intake|country-risk|rei
 
 /** Whatever is kept about cases, in every service. */
 const OF_PERSONS =
-  /^\/api\/(?:returns|journeys|suspensions|erasures|document-calls|document-samples|evidence-links|jobs\/intake|risk-reviews|support-requests|answers|follow-ups|alerts|dead-letters\/[^/]+\/\{)/;
+  /^\/api\/(?:returns|referrals|journeys|suspensions|erasures|document-calls|document-samples|evidence-links|jobs\/intake|risk-reviews|support-requests|answers|follow-ups|alerts|dead-letters\/[^/]+\/\{)/;
 
 interface Route {
   readonly route: string;

@@ -30,7 +30,7 @@ interface Stranger {
  */
 const STRANGERS: readonly Stranger[] = [
   ...['officer,senior-officer', 'partner-coordinator,partner-caseworker', 'partner-liaison', 'representative,guardian,counsellor'],
-  ...['identifier', 'analyst', 'operator', 'monitor', 'auditor', 'dpo', ''],
+  ...['identifier,first-responder', 'analyst', 'operator', 'monitor', 'auditor', 'dpo', ''],
 ].map((roles) => ({ organisation: 'of-nobody-else', roles }));
 /** In the authority itself, those who are not of its officers; and the partner that keeps support open for most of the cases. */
 const TIED_TO_CASES: readonly Stranger[] = [

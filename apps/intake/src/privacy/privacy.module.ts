@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
 import { CaseworkModule } from '../casework/casework.module.js';
 import { DocumentsModule } from '../documents/documents.module.js';
+import { ReferralModule } from '../referral/referral.module.js';
 import { RegistrationModule } from '../registration/registration.module.js';
 import { TravelModule } from '../travel/travel.module.js';
 import { DisclosureCheckController } from './disclosure-check/disclosure-check.controller.js';
@@ -12,20 +13,23 @@ import { ErasureService } from './erasure/erasure.service.js';
 import { ErasureWorker } from './erasure/erasure.worker.js';
 import { IdentityAccessController } from './identity-access/identity-access.controller.js';
 import { IdentityAccessService } from './identity-access/identity-access.service.js';
+import { ReferralPrivacyController } from './referrals/referral-privacy.controller.js';
+import { ReferralPrivacy } from './referrals/referral-privacy.service.js';
 import { SubjectExportController } from './subject-export/subject-export.controller.js';
 import { SubjectExportService } from './subject-export/subject-export.service.js';
 import { SubjectRecordsService } from './subject-export/subject-records.service.js';
 
 /** Layer 11: erasure, subject exports and disclosure checks. */
 @Module({
-  imports: [CaseModule, RegistrationModule, DocumentsModule, TravelModule, CaseworkModule],
-  controllers: [DisclosureCheckController, ErasureController, IdentityAccessController, SubjectExportController],
+  imports: [ReferralModule, CaseModule, RegistrationModule, DocumentsModule, TravelModule, CaseworkModule],
+  controllers: [DisclosureCheckController, ErasureController, IdentityAccessController, ReferralPrivacyController, SubjectExportController],
   providers: [
     DisclosureCheckService,
     ErasureRequestService,
     ErasureService,
     ErasureWorker,
     IdentityAccessService,
+    ReferralPrivacy,
     SubjectExportService,
     SubjectRecordsService,
   ],

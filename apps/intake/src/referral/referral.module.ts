@@ -2,6 +2,8 @@ import { Module } from '@nestjs/common';
 import { IntakeConfig } from '../intake.config.js';
 import { ReferralAccessController } from './access/referral-access.controller.js';
 import { ReferralInvitations } from './access/referral-access.service.js';
+import { AnswerPageController } from './answer-link/answer-page.controller.js';
+import { AnswerPages } from './answer-link/answer-page.service.js';
 import { AnswerLinks } from './answer-link/answer-links.service.js';
 import { ReferralFiles } from './file/referral-files.service.js';
 import { ReferralStore } from './file/referral-store.service.js';
@@ -18,6 +20,7 @@ import { JusticeService } from './justice/justice.service.js';
 import { ReferralBackground } from './lifecycle/background.service.js';
 import { ReferralLifecycleController } from './lifecycle/lifecycle.controller.js';
 import { ReferralLifecycle } from './lifecycle/lifecycle.service.js';
+import { ReferralIndex } from './lifecycle/referral-index.service.js';
 import { ReferralWorker } from './lifecycle/referral.worker.js';
 import { loadInstallation } from './mechanism/installation.loader.js';
 import type { Installation } from './mechanism/installation.loader.js';
@@ -35,6 +38,7 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
 @Module({
   controllers: [
     JusticeController,
+    AnswerPageController,
     MechanismController,
     ReferralAccessController,
     ReferralFormController,
@@ -49,12 +53,14 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     ClaimService,
     JusticeService,
     JusticeViewService,
+    AnswerPages,
     Mechanisms,
     ReferralBackground,
     ReferralChallenges,
     ReferralDecisions,
     ReferralDrafts,
     ReferralFiles,
+    ReferralIndex,
     ReferralIntake,
     ReferralInvitations,
     ReferralLifecycle,

@@ -225,7 +225,9 @@ export interface DueAlert extends AlertOfAuthority {
 /** Alerts nobody acknowledged in time; locked, some at a time, others left to other replicas. */
 export function takeUnacknowledged(tx: Tx, at: Date, limit: number): Promise<DueAlert[]> {
   return tx.query<DueAlert[]>(
-    `SELECT ${COLUMNS}, a.escalations, a.authority FROM alert a WHERE a.state = 'open' AND a.acknowledge_by <= $1
+    `SELECT ${COLUMNS}, a.escalations, a.authority,
+       coalesce((SELECT n.invited FROM invited_now n WHERE n.case_ref = a.case_ref), '[]') AS invited
+     FROM alert a WHERE a.state = 'open' AND a.acknowledge_by <= $1
      ORDER BY a.acknowledge_by LIMIT $2 FOR UPDATE SKIP LOCKED`,
     [at, limit],
   );

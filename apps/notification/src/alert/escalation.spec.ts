@@ -69,3 +69,14 @@ test('AL-16 is not ended by an officer, whose record it contradicts', () => {
     isOnlyTold({ userId: 'u', organisation: 'north', roles: [role] }, { code: 'AL-16', audience: [], authority: 'north' });
   expect(['officer', 'monitor', 'operator'].map(isTold)).toEqual([true, false, false]);
 });
+
+test('an alert of a referral goes up to its own counsellors, the keeper’s identifiers and the monitors, and never to officers', () => {
+  const counsellor = { role: 'counsellor', account: '0123456789abcdef' };
+  const alert = { audience: [], authority: 'north', reasons: ['referral'], invited: [counsellor, { ...counsellor, role: 'guardian' }] };
+  expect([0, 1, 2].map((before) => escalationOf({ ...alert, code: 'AL-55' }, before)?.audience)).toEqual([
+    [counsellor],
+    [{ role: 'identifier', organisation: 'north' }],
+    [{ role: 'monitor' }],
+  ]);
+  expect(escalationOf({ ...alert, code: 'AL-20' })?.audience).toEqual([{ role: 'monitor-lead' }, { role: 'monitor' }]);
+});

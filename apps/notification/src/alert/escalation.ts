@@ -1,4 +1,4 @@
-import { addWorkingDays, ALERTS, HOUR_MS, USUAL_CALENDAR } from '@safeguard/contracts';
+import { addWorkingDays, ALERTS, HOUR_MS, REFERRAL_ALERT_REASON, TOLD_BY_INVITATION, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { AcknowledgeWithin, AlertCode, AlertDeclaration, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import type { AudienceEntry } from './audience.js';
 
@@ -68,14 +68,25 @@ export interface Unacknowledged {
   readonly code: AlertCode;
   readonly audience: readonly AudienceEntry[];
   readonly authority: string | null;
+  readonly reasons?: readonly string[];
+  /** The accounts that have access to the case now. */
+  readonly invited?: readonly AudienceEntry[];
+}
+
+/** Officers learn nothing of a referral, so its alerts go up to the monitors instead. */
+function firstAbove({ code, reasons = [] }: Unacknowledged): string | null {
+  const first = declarationOf(code).escalatesTo;
+  return first === 'authority-head' && reasons.includes(REFERRAL_ALERT_REASON) ? 'monitor-lead' : first;
 }
 
 /** Up the chain of docs/reference/generated/alerts.md, after `before` escalations; null where nobody need acknowledge. */
-export function escalationOf({ code, audience, authority }: Unacknowledged, before = 0): Escalation | null {
-  const first = declarationOf(code).escalatesTo;
+export function escalationOf(alert: Unacknowledged, before = 0): Escalation | null {
+  const { audience, authority, invited = [] } = alert;
+  const first = firstAbove(alert);
   if (first === null) return null;
   let to = first;
   for (let step = 0; step < before && ABOVE[to] !== undefined; step += 1) to = ABOVE[to] ?? to;
+  if (TOLD_BY_INVITATION.includes(to)) return { to, audience: invited.filter(({ role }) => role === to) };
   const addressed = audience.filter((entry) => OF_AUTHORITY.includes(entry.role)).flatMap((entry) => entry.organisation ?? []);
   const authorities = authority === null ? [...new Set(addressed)] : [authority];
   const standsIn = STANDS_IN[to];

@@ -78,8 +78,8 @@ export class ReferralStore {
     return identitiesIn(file, openerOf(await this.vault.openCase(file.referralId)));
   }
 
-  /** Rewrites the blind index of a file, and returns how many tokens it has. */
-  async index(tx: Tx, file: ReferralFile): Promise<number> {
+  /** Rewrites the blind index of a file. */
+  async index(tx: Tx, file: ReferralFile): Promise<void> {
     const { referralId } = file;
     const tokens = new Map<string, ReferralToken>();
     for (const found of (await this.identitiesOf(file)).flatMap((identity) => this.vault.searchTokens(identity))) {
@@ -93,7 +93,6 @@ export class ReferralStore {
     }
     await tx.getRepository(ReferralToken).delete({ referralId });
     if (tokens.size > 0) await tx.getRepository(ReferralToken).insert([...tokens.values()]);
-    return tokens.size;
   }
 
   /** Appends records to a locked file, stores what follows from them, and tells the listeners. */

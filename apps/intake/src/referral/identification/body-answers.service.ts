@@ -19,7 +19,7 @@ export type Answering = Omit<AnswerFacts, 'votes'> & { readonly signedBy?: strin
 
 const notAmong = (field: string, values: readonly string[]): FieldProblems =>
   new FieldProblems(
-    problemIf(true, field, 'is-in', values.length === 0 ? 'has no possible value for this step' : `must be one of ${values.join(', ')}`),
+    problemIf(true, field, 'is-in', `must be one of ${values.join(', ')}`),
   );
 
 export function stepNamed(file: ReferralFile, id: string): StepState {
@@ -36,7 +36,8 @@ export function answeringFor(
   named: string | undefined,
   organisation: string,
 ): Answering {
-  if (bodies.length === 0 || (named !== undefined && !bodies.includes(named))) throw notAmong('body', bodies);
+  if (bodies.length === 0) throw new Problem('step-not-open', 409, 'This step consults no other body.', { obstacle: 'no-consultation' });
+  if (named !== undefined && !bodies.includes(named)) throw notAmong('body', bodies);
   const meant = named === undefined ? bodies : [named];
   const own = meant.filter((body) => mechanism.organisations.get(body) === organisation);
   const onPaper = organisation === mechanism.keeper ? meant.filter((body) => !mechanism.organisations.has(body)) : [];

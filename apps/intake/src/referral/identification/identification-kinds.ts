@@ -13,7 +13,7 @@ export type Vote = (typeof VOTES)[number];
 export interface Position {
   readonly member: string;
   readonly vote: Vote;
-  readonly reasons?: string | undefined;
+  readonly reasons?: string;
 }
 
 /** How a body's answer reached the file. `paper`: the keeper entered it for a body without accounts. */

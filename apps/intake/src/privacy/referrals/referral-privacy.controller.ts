@@ -1,0 +1,58 @@
+import { Readable } from 'node:stream';
+import { Body, Controller, Get, Header, Query, StreamableFile } from '@nestjs/common';
+import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { ApiProblems, PageQuery } from '@safeguard/platform';
+import { ReferralReasonsDto } from '../../referral/fields.dto.js';
+import type { ReferralAnswer } from '../../referral/file/referral-files.service.js';
+import { ReferralAction, ReferralId } from '../../referral/referral-route.decorator.js';
+import { portableExport } from '../subject-export/portable-export.js';
+import { readableExport } from '../subject-export/readable-export.js';
+import { ReferralAccessLogView, ReferralExportQuery } from './referral-privacy.dto.js';
+import { ReferralPrivacy } from './referral-privacy.service.js';
+
+const streamed = (content: AsyncIterable<string>, type: string): StreamableFile =>
+  new StreamableFile(Readable.from(content, { objectMode: false }), { type: `${type}; charset=utf-8` });
+
+@ApiTags('data protection')
+@Controller('api/referrals/:referralId')
+export class ReferralPrivacyController {
+  constructor(private readonly privacy: ReferralPrivacy) {}
+
+  /** Lists who read or changed a referral. */
+  @Get('accesses')
+  @Allows('referral.read-access')
+  @ApiOkResponse({ type: ReferralAccessLogView })
+  @ApiProblems('not-found', 'bad-cursor')
+  accesses(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Query() page: PageQuery): Promise<ReferralAccessLogView> {
+    return this.privacy.accesses(caller, referralId, page);
+  }
+
+  /** Everything on record in a referral, as JSON. */
+  @Get('export')
+  @Header('cache-control', 'no-store')
+  @Allows('referral.export')
+  @ApiOkResponse({ description: 'exportedAt, files' })
+  @ApiProblems('not-found', 'identity-unreadable')
+  async portable(@CurrentCaller() caller: Caller, @ReferralId() referralId: string): Promise<StreamableFile> {
+    return streamed(portableExport(await this.privacy.export(caller, referralId)), 'application/json');
+  }
+
+  /** The same as a page to read and print. */
+  @Get('export/page')
+  @Header('cache-control', 'no-store')
+  @Header('content-security-policy', "default-src 'none'; sandbox")
+  @Allows('referral.export')
+  @ApiProduces('text/html')
+  @ApiOkResponse({ description: 'A page without scripts', schema: { type: 'string' } })
+  @ApiProblems('not-found', 'identity-unreadable')
+  async readable(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Query() query: ReferralExportQuery): Promise<StreamableFile> {
+    return streamed(readableExport(await this.privacy.export(caller, referralId), query.language), 'text/html');
+  }
+
+  @ReferralAction('erasure', 'referral.erase', { summary: 'Erases a closed referral now. This cannot be undone', problems: ['referral-not-closed'] })
+  erase(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() { reasons }: ReferralReasonsDto): Promise<ReferralAnswer> {
+    return this.privacy.requestErasure(caller, referralId, reasons);
+  }
+}

@@ -1,0 +1,210 @@
+import type { DemoUserName } from '@safeguard/identity';
+import request from 'supertest';
+import type { ActingIntake } from '../../../test/acting-intake.js';
+import {
+  activeAlerts,
+  alertFor,
+  attempt,
+  decide,
+  fileOf,
+  invite,
+  passTo,
+  record,
+  refer,
+  refusalOf,
+  startWithMechanisms,
+  WHY,
+} from '../../../test/referral-setup.js';
+
+let intake: ActingIntake;
+beforeAll(async () => {
+  intake = await startWithMechanisms();
+}, 60_000);
+afterAll(() => intake.stop());
+// A Wednesday.
+beforeEach(() => passTo(intake, '2027-09-01T10:00:00Z'));
+
+const reasons = WHY;
+const votes = (...cast: string[]) => cast.map((vote, index) => ({ member: `Member ${String(index)}`, vote, reasons }));
+
+/** The problem type with its obstacle or first field. */
+async function refused(user: DemoUserName, id: string, path: string, body: object): Promise<string> {
+  const response = await attempt(intake, user, id, path, { reasons, ...body });
+  const { obstacle, errors } = response.body;
+  return [refusalOf(response), obstacle ?? errors?.[0].pointer].join(' ').trim();
+}
+
+async function refusedPerson(differences: object = {}): Promise<string> {
+  const id = await refer(intake, differences);
+  await invite(intake, id, 'rita.representative');
+  await decide(intake, id, 'initial', 'negative', { notifiedOn: '2027-09-01' });
+  return id;
+}
+
+describe('decisions', () => {
+  test('need reasons, an open step, and somebody other than the referrer', async () => {
+    const id = await refer(intake, {}, 'ivan.identifier');
+    const initial = { step: 'initial', outcome: 'positive' };
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, reasons: ' ' })).toBe('422 invalid-fields #/reasons');
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, step: 'first' })).toBe('422 invalid-fields #/step');
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, happenedAt: '2027-08-01T10:00:00Z' })).toBe('422 invalid-fields #/happenedAt');
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, notifiedOn: '2027-08-31' })).toBe('422 invalid-fields #/notifiedOn');
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, step: 'final' })).toBe('409 step-not-open not-started');
+    expect(await refused('ivan.identifier', id, 'decisions', initial)).toBe('403 separation-of-duties');
+    await invite(intake, id, 'iris.identifier');
+    expect(await refused('iris.identifier', id, 'decisions', initial)).toBe('403 not-your-body');
+    const both = await Promise.all(['positive', 'negative'].map((outcome) => refused('ida.identifier', id, 'decisions', { ...initial, outcome })));
+    expect(both.toSorted()).toEqual(['201', '409 step-not-open already-answered']);
+  });
+
+  test('of a panel need its quorum, a majority and reasons for dissent', async () => {
+    const id = await refer(intake, { mechanism: 'ge' });
+    const panel = (positions?: object[]) => refused('ida.identifier', id, 'decisions', { step: 'status', outcome: 'positive', positions });
+    expect(await panel()).toBe('422 invalid-fields #/positions');
+    expect(await panel(votes('for', 'for'))).toBe('422 invalid-fields #/positions');
+    expect(await panel(votes('for', 'against', 'abstain'))).toBe('422 invalid-fields #/outcome');
+    expect(await panel([...votes('for', 'for'), { member: 'member 0', vote: 'for' }])).toBe('422 invalid-fields #/positions/2/member');
+    expect(await panel([...votes('for', 'for'), { member: 'C', vote: 'against' }])).toBe('422 invalid-fields #/positions/2/reasons');
+    expect(await panel(votes('for', 'for', 'against'))).toBe('201');
+  });
+
+  test('a body without accounts answers once by link, and its confirmation outweighs the panel’s refusal', async () => {
+    const id = await refer(intake, { mechanism: 'ge' });
+    expect((await decide(intake, id, 'status', 'negative', { positions: votes('against', 'against', 'for') })).state).toBe('contested');
+    const asked = { step: 'status', body: 'law-enforcement', asks: 'decision', subject: 'Your file <b>17</b>' };
+    await record(intake, 'ida.identifier', id, 'answer-links', asked);
+    const path = (await fileOf(intake, id)).answerLinks?.[0]?.path ?? '';
+    const server = () => request(intake.app.getHttpServer());
+    const post = (fields: object) => server().post(path).type('form').send(fields);
+
+    const page = await server().get(`${path}?lang=fr`);
+    for (const words of ['Décision sur un signalement', 'Law enforcement', 'Your file &#60;b&#62;17']) expect(page.text).toContain(words);
+    expect((await server().get(path.replace(/.$/, (last) => (last === '0' ? '1' : '0')))).status).toBe(404);
+    const incomplete = await post({ outcome: 'positive', reasons });
+    expect([incomplete.status, incomplete.text.includes(reasons)]).toEqual([422, true]);
+    const answer = { outcome: 'positive', reasons, signedBy: 'Investigator Beridze' };
+    expect([(await post(answer)).status, (await post(answer)).status]).toEqual([200, 404]);
+
+    const file = await fileOf(intake, id);
+    expect(file).toMatchObject({ state: 'confirmed', challenge: 'none', answerLinks: [] });
+    expect(file.records.at(-1)).toMatchObject({ facts: { body: 'law-enforcement', source: 'link' }, content: { signedBy: answer.signedBy } });
+  });
+
+  test('silence grants a step where the mechanism says so, and a panel can answer the next one by link', async () => {
+    const [id, british] = [await refer(intake, { mechanism: 'template', urgency: ['detained'] }), await refer(intake)];
+    await passTo(intake, '2027-10-15T10:00:00Z');
+    const file = await fileOf(intake, id);
+    expect(file).toMatchObject({ state: 'reasonable-grounds', dueFor: 'final' });
+    expect(file.records.at(-1)).toMatchObject({ facts: { source: 'silence' }, happenedAt: expect.stringMatching(/^2027-09-03T10:0/), mayRetract: false });
+    expect(await fileOf(intake, british)).toMatchObject({ state: 'referred', isOverdue: true });
+
+    const link = { step: 'final', body: 'panel', asks: 'decision', subject: 'Case 5' };
+    expect((await attempt(intake, 'ida.identifier', id, 'answer-links', link)).body.obstacle).toBe('opinion-missing');
+    await record(intake, 'ida.identifier', id, 'opinions', { step: 'final', outcome: 'positive', reasons, document: 'Letter of 14 October' });
+    await record(intake, 'ida.identifier', id, 'answer-links', link);
+    const path = (await fileOf(intake, id)).answerLinks?.[0]?.path ?? '';
+    const post = async (members: number) => {
+      const rows = Array.from({ length: members }, (_, row) => ({ [`member-${row}`]: `M${row}`, [`vote-${row}`]: 'for' }));
+      const fields = Object.assign({ outcome: 'positive', reasons, signedBy: 'Chair' }, ...rows);
+      return (await request(intake.app.getHttpServer()).post(path).type('form').send(fields)).status;
+    };
+    expect([await post(2), await post(3)]).toEqual([422, 200]);
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'confirmed', permit: { status: 'valid', validUntil: '2028-10-15' } });
+  });
+
+  test('in Belgium permits need a statement, and the prosecutor’s own identifier confirms', async () => {
+    const id = await refer(intake, { mechanism: 'be' });
+    const onPaper = { outcome: 'positive', document: 'File 4711' };
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', ...onPaper })).toBe('409 step-not-open opinion-missing');
+    await record(intake, 'ida.identifier', id, 'opinions', { step: 'document', outcome: 'positive', reasons });
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', outcome: 'positive' })).toBe('422 invalid-fields #/document');
+    await decide(intake, id, 'document', 'positive', onPaper);
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'statement', ...onPaper })).toBe('409 step-not-open cooperation-missing');
+    await record(intake, 'ida.identifier', id, 'cooperation', { given: true });
+    await decide(intake, id, 'statement', 'positive', onPaper);
+    await record(intake, 'ida.identifier', id, 'permits', { event: 'requested' });
+    expect((await fileOf(intake, id)).permit).toEqual({ status: 'valid', validUntil: '2027-12-01' });
+
+    await passTo(intake, '2027-11-24T00:00:00+01:00');
+    // Nobody is invited for the person, so the keeper is told.
+    expect(await alertFor(intake, id, 'permit')).toMatchObject({ code: 'AL-54', audience: [{ role: 'identifier' }] });
+    await passTo(intake, '2027-12-02T00:00:00+01:00');
+    expect((await fileOf(intake, id)).permit.status).toBe('requested');
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'recognition', ...onPaper })).toBe('403 not-your-body');
+    await invite(intake, id, 'iris.identifier');
+    await record(intake, 'iris.identifier', id, 'decisions', { step: 'recognition', outcome: 'positive', reasons });
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'confirmed', permit: { status: 'valid', validUntil: '2028-06-02' } });
+  });
+
+  test('a mistaken decision is retracted after the records that rest on it', async () => {
+    const id = await refusedPerson();
+    const [decision, notification] = (await fileOf(intake, id)).records.slice(-2).map(({ recordId }) => ({ recordId, reasons }));
+    expect(await refused('ida.identifier', id, 'retractions', { ...decision })).toBe('409 not-retractable');
+    expect(await refused('rita.representative', id, 'retractions', { ...notification })).toBe('409 not-retractable');
+    await record(intake, 'ida.identifier', id, 'retractions', { ...notification });
+    expect((await record(intake, 'ida.identifier', id, 'retractions', { ...decision })).state).toBe('referred');
+    expect((await fileOf(intake, id)).records.filter(({ isRetracted }) => isRetracted).map(({ kind }) => kind)).toEqual(['decision', 'notification']);
+  });
+});
+
+describe('challenges', () => {
+  test('a dismissed review opens the window again from its notification, through the next working day', async () => {
+    const id = await refusedPerson();
+    await record(intake, 'rita.representative', id, 'challenges', { type: 'review', reasons });
+    await passTo(intake, '2027-10-07T10:00:00Z');
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'contested', dueFor: 'review' });
+    expect(await refused('ida.identifier', id, 'review-decisions', { outcome: 'dismissed' })).toBe('403 separation-of-duties');
+    const { recordId } = await record(intake, 'ivan.identifier', id, 'review-decisions', { outcome: 'dismissed', reasons });
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'contested', dueFor: 'notification', reviewWindow: { through: null } });
+    await record(intake, 'rita.representative', id, 'notifications', { recordId, notifiedOn: '2027-10-07' });
+    // The thirtieth day is a Saturday.
+    expect((await fileOf(intake, id)).reviewWindow?.through).toBe('2027-11-08');
+    await passTo(intake, '2027-11-09T00:00:00Z');
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'refused', challenge: 'exhausted' });
+    expect(await refused('rita.representative', id, 'challenges', { type: 'review' })).toBe('409 review-not-open');
+  });
+
+  test('an allowed review sets the refusal aside, and the step is due again', async () => {
+    const id = await refusedPerson();
+    await record(intake, 'rita.representative', id, 'challenges', { type: 'review', reasons });
+    await passTo(intake, '2027-09-20T10:00:00Z');
+    expect((await record(intake, 'ivan.identifier', id, 'review-decisions', { outcome: 'allowed', reasons })).state).toBe('referred');
+    expect((await fileOf(intake, id)).dueAt).toMatch(/^2027-09-27T10:0/);
+    expect((await decide(intake, id, 'initial', 'positive')).state).toBe('reasonable-grounds');
+  });
+
+  test('a court challenge can be recorded at any time, and opens a closed file again', async () => {
+    const id = await refusedPerson();
+    await passTo(intake, '2027-12-01T10:00:00Z');
+    expect((await record(intake, 'ida.identifier', id, 'closing', { reasons })).state).toBe('closed');
+    const { recordId: challengeId, state } = await record(intake, 'rita.representative', id, 'challenges', { type: 'court', reasons });
+    expect([state, (await fileOf(intake, id)).eraseAt]).toEqual(['contested', null]);
+    expect(await refused('ida.identifier', id, 'challenge-outcomes', { challengeId, outcome: 'withdrawn' })).toBe('403 forbidden');
+    await record(intake, 'ida.identifier', id, 'challenge-outcomes', { challengeId, outcome: 'dismissed', reasons, document: 'CO/1/2027' });
+    expect(await fileOf(intake, id)).toMatchObject({ state: 'refused', challenge: 'exhausted' });
+  });
+
+  test('new facts reopen a refusal, and nothing else', async () => {
+    const id = await refusedPerson();
+    expect((await record(intake, 'ida.identifier', id, 'reopenings', { reasons })).state).toBe('referred');
+    expect(await activeAlerts(intake, id)).toEqual([expect.stringMatching(/^AL-52:received/)]);
+    expect(await refused('ida.identifier', id, 'reopenings', {})).toBe('409 not-refused');
+    expect(await refused('rita.representative', id, 'challenges', { type: 'review' })).toBe('409 not-refused');
+  });
+});
+
+test('reflection is granted or extended, never shortened, and only an adult’s counsellor records a waiver', async () => {
+  const id = await refusedPerson();
+  await record(intake, 'ida.identifier', id, 'reflection', { through: '2027-10-15', reasons });
+  expect((await fileOf(intake, id)).reflection).toMatchObject({ status: 'running', through: '2027-10-15' });
+  expect(await refused('ida.identifier', id, 'reflection', { through: '2027-10-14' })).toBe('422 invalid-fields #/through');
+  expect(await refused('rita.representative', id, 'reflection-waivers', {})).toBe('403 forbidden');
+  await invite(intake, id, 'konrad.counsellor');
+  await record(intake, 'konrad.counsellor', id, 'reflection-waivers', { reasons });
+  expect((await fileOf(intake, id)).reflection.status).toBe('waived');
+
+  const child = await refer(intake, { mechanism: 'ge', ageGroup: 'child', consent: 'child' });
+  await invite(intake, child, 'konrad.counsellor');
+  expect(await refused('konrad.counsellor', child, 'reflection-waivers', {})).toBe('409 not-waivable');
+  expect(await refused('konrad.counsellor', child, 'age', { ageGroup: 'adult' })).toBe('403 forbidden');
+});

@@ -1,0 +1,18 @@
+import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
+import { referralForm, refusalOf } from '../../../test/referral-setup.js';
+
+let intake: ActingIntake;
+beforeAll(async () => {
+  intake = await ActingIntake.start();
+}, 60_000);
+afterAll(() => intake.stop());
+
+test('without a mechanism nobody can be referred, and a return is approved as before', async () => {
+  expect((await intake.get('olga.officer', '/api/referral-mechanisms')).body).toEqual({ items: [] });
+  expect((await intake.get('ida.identifier', '/api/referrals')).body).toEqual({ items: [], nextCursor: null });
+  expect(refusalOf(await intake.post('fiona.responder', '/api/referrals', referralForm()))).toBe('409 no-mechanism');
+
+  const file = await intake.given();
+  expect((await intake.act('omar.officer', file, 'decision', APPROVE)).status).toBe(200);
+  expect(await intake.stateOf(file)).toBe('approved');
+});
