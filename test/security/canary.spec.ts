@@ -8,6 +8,7 @@ import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { RunningSystem } from '../faults/running-system.js';
 import type { Part } from '../faults/running-system.js';
 import { outsidersAct } from './outsiders.js';
+import { referralsAct } from './referral-canary.js';
 import { HOMES_OF_SECRETS, secretsOfRun } from './secrets-of-run.js';
 import { encodingsOf, tracesBelow } from './traces.js';
 
@@ -102,7 +103,7 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
   }
 
   test(
-    'through registering, drafts, files, searching, reading, refusals, exports, emergencies, outsiders, and whole lives up to closing',
+    'through registering, drafts, files, searching, reading, refusals, exports, emergencies, outsiders, referrals, and whole lives up to closing',
     async () => {
       await system.ready();
       const send = async (user: string, method: string, path: string, body?: object | string, more: Record<string, string> = {}) => {
@@ -247,6 +248,9 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
         const end = { reason: 'death', explanation: words };
         await done('olga.officer', `/api/returns/${caseRef}/closing`, end);
       }
+      // Last, because the referral matches these returns and holds them.
+      const answerLink = await referralsAct({ system, send, identity: person(0), word: WORD });
+      bearers.set('answer link', answerLink.slice(answerLink.lastIndexOf('.') + 1));
       await until(() => Promise.resolve(readdirSync(join(system.folder, 'mail')).length > CASES || undefined), 60_000, 'mails');
 
       // The pages that letters lead to, as whoever has the link sees them.

@@ -102,6 +102,7 @@ const BY_NAME: Readonly<Record<string, () => unknown>> = {
   holidays: () => [dayIn(30)],
   dated: () => dayIn(-3),
   at: () => new Date(Date.now() - 60_000).toISOString(),
+  encounteredAt: () => new Date(Date.now() - 60_000).toISOString(),
   timeZone: () => 'Europe/Vienna',
   language: () => 'fr',
   url: () => 'https://receiver.example/hook',

@@ -1,39 +1,21 @@
-import type { Role } from '@safeguard/contracts';
+import { randomUUID } from 'node:crypto';
 import { sidesOf } from '@safeguard/identity';
-import type { DemoUserName, Relation, Side } from '@safeguard/identity';
+import type { DemoUserName, Relation } from '@safeguard/identity';
 import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { onceIn } from './once-in.js';
+import { referralThings } from './referral-things.js';
+import type { Asker, Thing, Things } from './thing.js';
 
-/** Somebody who asks, as their token says. */
-export interface Asker {
-  readonly sub: string;
-  readonly role: Role;
-  readonly organisation: string;
-}
-
-/** Something that is there, and whose it is: of an organisation for each side that has a part in it, or of one account. */
-export interface Thing {
-  readonly of: Readonly<Partial<Record<Side, string>>> | ((asker: Asker) => boolean);
-  /** What stands for it in an address, and what a call must be told about it there. */
-  readonly at?: Readonly<Record<string, string>>;
-  /** What a body must say so that the request is right. */
-  readonly body?: Readonly<Record<string, unknown>>;
-  /** What a liaison says besides. */
-  readonly spoken?: Readonly<Record<string, unknown>>;
-  /** Its revision or version. */
-  readonly version?: number;
-  /** It is of the case to which one lawyer was invited. */
-  readonly isOfClient?: true;
-}
+export type { Asker, Thing, Things };
 
 /** Nobody else was invited to anything. */
 const LAWYER = { sub: 'elsewhere.representative', role: 'representative' } as const;
 
 /** Whether somebody stands to a thing as the table of rights asks. */
-export function standsTo({ of, isOfClient }: Thing, asker: Asker, relations: readonly Relation[]): boolean {
+export function standsTo({ of, isOfClient, invited = [] }: Thing, asker: Asker, relations: readonly Relation[]): boolean {
   if (typeof of === 'function') return of(asker);
   const [side] = sidesOf([asker.role]);
   const isOwn = side !== undefined && of[side] === asker.organisation;
@@ -44,7 +26,7 @@ export function standsTo({ of, isOfClient }: Thing, asker: Asker, relations: rea
     // Of a partner without an account.
     behalf: of.support === undefined,
     mandate: asker.organisation !== of.authority,
-    invited: isOfClient === true && asker.sub === LAWYER.sub,
+    invited: (isOfClient === true && asker.sub === LAWYER.sub) || invited.includes(asker.sub),
   };
   return relations.some((relation) => holds[relation]);
 }
@@ -54,9 +36,6 @@ const REASONS = 'Long enough to be a reason that somebody wrote down.';
 /** Whose personal things are tried: subscriptions, webhooks, filters. */
 export const OWNER = { sub: 'authority-north.officer', role: 'officer', organisation: 'authority-north' } as const satisfies Asker;
 const ofOwner = ({ sub }: Asker): boolean => sub === OWNER.sub;
-
-/** The first address that fits a call is where a thing is tried. */
-export type Things = readonly (readonly [call: RegExp, thing: Thing])[];
 
 /** Made as people make them. */
 async function make(mesh: Mesh): Promise<Things> {
@@ -72,7 +51,7 @@ async function make(mesh: Mesh): Promise<Things> {
         authorization: `Bearer ${await mesh.tokenFor({ ...asker, roles: [asker.role] })}`,
         ...{
           'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
-          'idempotency-key': `make ${path}`.replaceAll(' ', '-'),
+          'idempotency-key': randomUUID(),
         },
       },
       body: typeof body === 'string' ? body : JSON.stringify(body),
@@ -164,6 +143,7 @@ async function make(mesh: Mesh): Promise<Things> {
   const sentFromHarbour = { authority: 'ngo-harbour', support: 'ngo-harbour' };
   const request = { id: open.id };
   return [
+    ...(await referralThings(mesh, own)),
     [
       /^POST .*\/support-requests\/\{id\}\/(confirmation|decline)$/,
       { of: harbour, spoken, at: request, body: { ...days, services: ['SV-01'] } },

@@ -51,11 +51,19 @@ describe('the form', () => {
   test('needs only three answers, and names every mistake at once', async () => {
     const least = { mechanism: 'gb', encounteredAt: '2027-09-01T09:00:00Z', ageGroup: 'adult', consent: 'given' };
     const { referralId } = bodyOf<any>(await intake.post('felix.responder', '/api/referrals', least));
-    expect(await fileOf(intake, referralId)).toMatchObject({ referrerKind: 'labour-inspectorate', person: { identity: null, urgency: null } });
+    expect(await fileOf(intake, referralId)).toMatchObject({
+      referrerKind: 'labour-inspectorate',
+      person: { identity: null, urgency: null },
+    });
 
     const pointers = async (differences: object) =>
       (await intake.post('felix.responder', '/api/referrals', { ...least, ...differences })).body.errors.map(({ pointer }: any) => pointer);
-    const wrong = { encounteredAt: '2027-09-02T09:00:00Z', consent: 'unable', identity: { birthDate: '2012' }, screening: { hunger: 'yes' } };
+    const wrong = {
+      encounteredAt: '2027-09-02T09:00:00Z',
+      consent: 'unable',
+      identity: { birthDate: '2012' },
+      screening: { hunger: 'yes' },
+    };
     expect(await pointers(wrong)).toEqual(['#/screening/hunger', '#/encounteredAt', '#/ageGroup', '#/unableReasons']);
     expect(await pointers({ mechanism: undefined })).toEqual(['#/mechanism']);
     expect(await pointers({ consent: 'child' })).toEqual(['#/consent']);
@@ -124,7 +132,10 @@ describe('access', () => {
     const client = await intake.connections.open('intake_acts');
     for (const [user, { organisation, roles }] of Object.entries(DEMO_USERS)) {
       const context = [organisation, await accountOf(intake, user as DemoUserName), roles.join()];
-      await client.query(`SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`, context);
+      await client.query(
+        `SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`,
+        context,
+      );
       const stored = await client.query('SELECT kind FROM referral_record WHERE referral_id = $1 ORDER BY position', [id]);
       const shown = (await intake.get(user as DemoUserName, `/api/referrals/${id}`)).body.records ?? [];
       expect([user, stored.rows]).toEqual([user, shown.map(({ kind }: any) => ({ kind }))]);
@@ -136,7 +147,15 @@ describe('access', () => {
   test('the referrer keeps the form as it was sent, and learns nothing more', async () => {
     await record(intake, 'konrad.counsellor', id, 'details', named('Thuy', 'Duong'));
     const receipt = await get('fiona.responder', `/api/referral-receipts/${id}`);
-    expect(Object.keys(receipt).toSorted()).toEqual(['form', 'kind', 'mechanism', 'number', 'referralId', 'screeningResult', 'submittedAt']);
+    expect(Object.keys(receipt).toSorted()).toEqual([
+      'form',
+      'kind',
+      'mechanism',
+      'number',
+      'referralId',
+      'screeningResult',
+      'submittedAt',
+    ]);
     expect(receipt.form).toMatchObject(named('Thuy', 'Luong'));
     expect(idsIn(await get('fiona.responder', '/api/referral-receipts'))).toContain(id);
     expect(refusalOf(await intake.get('felix.responder', `/api/referral-receipts/${id}`))).toBe('404 not-found');
@@ -144,7 +163,10 @@ describe('access', () => {
   });
 
   test('revoked access ends at once, and the monitor is told of a lawyer’s', async () => {
-    await record(intake, 'ida.identifier', id, 'invitations/end', { userId: await accountOf(intake, 'rita.representative'), role: 'representative' });
+    await record(intake, 'ida.identifier', id, 'invitations/end', {
+      userId: await accountOf(intake, 'rita.representative'),
+      role: 'representative',
+    });
     expect(refusalOf(await intake.get('rita.representative', `/api/referrals/${id}`))).toBe('404 not-found');
     expect(await intake.alert('AL-31', { caseRef: id })).toMatchObject({ audience: [{ role: 'monitor' }] });
   });
@@ -154,7 +176,7 @@ test('the queue runs by deadline across pages, with work that has no deadline be
   const made = [];
   for (const mechanism of ['be', 'gb', 'ge']) made.push(await refer(intake, { mechanism, ...named('Queue', mechanism) }));
   const items = [];
-  for (let cursor = ''; cursor !== null; ) {
+  for (let cursor = ''; cursor !== null;) {
     const page = await get('ida.identifier', `/api/referrals?limit=2&names=true${cursor === '' ? '' : `&cursor=${cursor}`}`);
     items.push(...page.items);
     cursor = page.nextCursor;
@@ -190,9 +212,19 @@ test('a case conference keeps positions, dissent and tasks', async () => {
   const id = await refer(intake);
   const positions = [{ role: 'police', position: 'Wait for the interview.', dissents: true }];
   const tasks = [{ task: 'Book an interpreter.', owner: 'ngo', dueOn: '2027-09-08' }];
-  const held = { participants: ['identifier', 'police'], personHeard: true, representativeHeard: false, conclusion: reasons, positions, tasks };
+  const held = {
+    participants: ['identifier', 'police'],
+    personHeard: true,
+    representativeHeard: false,
+    conclusion: reasons,
+    positions,
+    tasks,
+  };
   await record(intake, 'ida.identifier', id, 'conferences', held);
-  expect((await fileOf(intake, id)).records.at(-1)).toMatchObject({ facts: { hasDissent: true, personHeard: true }, content: { positions, tasks } });
+  expect((await fileOf(intake, id)).records.at(-1)).toMatchObject({
+    facts: { hasDissent: true, personHeard: true },
+    content: { positions, tasks },
+  });
 });
 
 test('a second referral is found as similar and attached; its findings and reflection period join the first', async () => {
@@ -212,7 +244,9 @@ test('a second referral is found as similar and attached; its findings and refle
   });
   expect(await get('felix.responder', `/api/referral-receipts/${second}`)).toEqual(receipt);
   const third = await refer(intake);
-  expect(refusalOf(await attempt(intake, 'ida.identifier', third, 'attachments', { referralId: first, reasons }))).toBe('409 not-attachable');
+  expect(refusalOf(await attempt(intake, 'ida.identifier', third, 'attachments', { referralId: first, reasons }))).toBe(
+    '409 not-attachable',
+  );
 });
 
 test('the index is rebuilt after a restore without it', async () => {
@@ -272,7 +306,8 @@ describe('data protection', () => {
 
     await passTo(intake, '2028-10-05T11:00:00Z');
     await until(async () => !(await hasKey(id)));
-    for (const table of ['referral', 'referral_record', 'referral_token']) expect(await rows(`SELECT FROM ${table} WHERE referral_id = $1`, id)).toEqual([]);
+    for (const table of ['referral', 'referral_record', 'referral_token'])
+      expect(await rows(`SELECT FROM ${table} WHERE referral_id = $1`, id)).toEqual([]);
     expect(await intake.heard(intake.notification, ReturnErased, { caseRef: id })).toMatchObject({ left: 'nothing' });
   });
 });

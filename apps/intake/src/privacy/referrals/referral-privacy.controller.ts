@@ -47,12 +47,23 @@ export class ReferralPrivacyController {
   @ApiProduces('text/html')
   @ApiOkResponse({ description: 'A page without scripts', schema: { type: 'string' } })
   @ApiProblems('not-found', 'identity-unreadable')
-  async readable(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Query() query: ReferralExportQuery): Promise<StreamableFile> {
+  async readable(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Query() query: ReferralExportQuery,
+  ): Promise<StreamableFile> {
     return streamed(readableExport(await this.privacy.export(caller, referralId), query.language), 'text/html');
   }
 
-  @ReferralAction('erasure', 'referral.erase', { summary: 'Erases a closed referral now. This cannot be undone', problems: ['referral-not-closed'] })
-  erase(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() { reasons }: ReferralReasonsDto): Promise<ReferralAnswer> {
+  @ReferralAction('erasure', 'referral.erase', {
+    summary: 'Erases a closed referral now. This cannot be undone',
+    problems: ['referral-not-closed'],
+  })
+  erase(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Body() { reasons }: ReferralReasonsDto,
+  ): Promise<ReferralAnswer> {
     return this.privacy.requestErasure(caller, referralId, reasons);
   }
 }

@@ -6,7 +6,8 @@ const ROLES = /^(whose|roles?|issuerRole|lodgedBy|told|by|knownThrough)$/;
 const COUNTRIES = /countr|nationalit/i;
 const LANGUAGES = /^languages?$/;
 /** What people wrote may read like a code. */
-const WRITTEN = /^(name|given|family|full|birthPlace|address|safeWay|number|system|team|document|text|organisation|partner|member|signedBy|subject)$/;
+const WRITTEN =
+  /^(name|given|family|full|birthPlace|address|safeWay|number|system|team|document|text|organisation|partner|member|signedBy|subject)$/;
 /** Regions have codes too, and some of them read like those of safeguards and services. */
 const REGIONS = /region|place/i;
 /** Where codes are looked for that stand under no name of their own. */

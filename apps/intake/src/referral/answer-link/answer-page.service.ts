@@ -62,7 +62,12 @@ export class AnswerPages {
       await this.transactions.run(caller, (tx) =>
         this.files.actIn(tx, caller, referralId, 'referral.decide', (act) => {
           if (linkIn(act.file, link.recordId, act.now) === undefined) throw new Problem('not-found', 404, 'The link is no longer valid.');
-          answerStep(act, asks, { body, source: 'link', linkId: link.recordId, signedBy }, { step, ...answer, ...(positions && { positions }) });
+          answerStep(
+            act,
+            asks,
+            { body, source: 'link', linkId: link.recordId, signedBy },
+            { step, ...answer, ...(positions && { positions }) },
+          );
         }),
       );
     } catch (error) {
@@ -85,7 +90,14 @@ export class AnswerPages {
     const { facts } = link;
     const body = file.mechanism.description.bodies[facts.body] as Body;
     const titles = { step: stepNamed(file, facts.step).step.title ?? facts.step, body: body.title ?? facts.body };
-    const question = { asks: facts.asks, number: referralNumberOf(referralId), subject, ...titles, members: body.members, quorum: quorumOf(body) };
+    const question = {
+      asks: facts.asks,
+      number: referralNumberOf(referralId),
+      subject,
+      ...titles,
+      members: body.members,
+      quorum: quorumOf(body),
+    };
     return { referralId, link, caller, question };
   }
 }

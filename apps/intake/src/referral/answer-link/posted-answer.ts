@@ -23,7 +23,9 @@ export function postedAnswer(form: URLSearchParams, members: number | undefined)
   })).filter(({ member, vote }) => member !== '' || vote !== undefined);
   const isName = (name: string): boolean => name !== '' && name.length <= MOST_NAME;
   const positions = rows.flatMap(({ member, vote, dissent }) =>
-    vote !== undefined && isName(member) && dissent.length <= MOST_DISSENT ? [{ member, vote, ...(dissent !== '' && { reasons: dissent }) }] : [],
+    vote !== undefined && isName(member) && dissent.length <= MOST_DISSENT
+      ? [{ member, vote, ...(dissent !== '' && { reasons: dissent }) }]
+      : [],
   );
   const hasReasons = reasons.length >= LEAST_REASONS && reasons.length <= MOST_REASONS;
   if (outcome === undefined || !hasReasons || !isName(signedBy) || positions.length < rows.length) return null;

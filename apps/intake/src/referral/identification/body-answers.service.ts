@@ -18,9 +18,7 @@ import type { StepState } from './steps.js';
 export type Answering = Omit<AnswerFacts, 'votes'> & { readonly signedBy?: string };
 
 const notAmong = (field: string, values: readonly string[]): FieldProblems =>
-  new FieldProblems(
-    problemIf(true, field, 'is-in', `must be one of ${values.join(', ')}`),
-  );
+  new FieldProblems(problemIf(true, field, 'is-in', `must be one of ${values.join(', ')}`));
 
 export function stepNamed(file: ReferralFile, id: string): StepState {
   const { steps } = currentRound(file);

@@ -47,13 +47,19 @@ describe('decisions', () => {
     const initial = { step: 'initial', outcome: 'positive' };
     expect(await refused('ida.identifier', id, 'decisions', { ...initial, reasons: ' ' })).toBe('422 invalid-fields #/reasons');
     expect(await refused('ida.identifier', id, 'decisions', { ...initial, step: 'first' })).toBe('422 invalid-fields #/step');
-    expect(await refused('ida.identifier', id, 'decisions', { ...initial, happenedAt: '2027-08-01T10:00:00Z' })).toBe('422 invalid-fields #/happenedAt');
-    expect(await refused('ida.identifier', id, 'decisions', { ...initial, notifiedOn: '2027-08-31' })).toBe('422 invalid-fields #/notifiedOn');
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, happenedAt: '2027-08-01T10:00:00Z' })).toBe(
+      '422 invalid-fields #/happenedAt',
+    );
+    expect(await refused('ida.identifier', id, 'decisions', { ...initial, notifiedOn: '2027-08-31' })).toBe(
+      '422 invalid-fields #/notifiedOn',
+    );
     expect(await refused('ida.identifier', id, 'decisions', { ...initial, step: 'final' })).toBe('409 step-not-open not-started');
     expect(await refused('ivan.identifier', id, 'decisions', initial)).toBe('403 separation-of-duties');
     await invite(intake, id, 'iris.identifier');
     expect(await refused('iris.identifier', id, 'decisions', initial)).toBe('403 not-your-body');
-    const both = await Promise.all(['positive', 'negative'].map((outcome) => refused('ida.identifier', id, 'decisions', { ...initial, outcome })));
+    const both = await Promise.all(
+      ['positive', 'negative'].map((outcome) => refused('ida.identifier', id, 'decisions', { ...initial, outcome })),
+    );
     expect(both.toSorted()).toEqual(['201', '409 step-not-open already-answered']);
   });
 
@@ -87,7 +93,10 @@ describe('decisions', () => {
 
     const file = await fileOf(intake, id);
     expect(file).toMatchObject({ state: 'confirmed', challenge: 'none', answerLinks: [] });
-    expect(file.records.at(-1)).toMatchObject({ facts: { body: 'law-enforcement', source: 'link' }, content: { signedBy: answer.signedBy } });
+    expect(file.records.at(-1)).toMatchObject({
+      facts: { body: 'law-enforcement', source: 'link' },
+      content: { signedBy: answer.signedBy },
+    });
   });
 
   test('silence grants a step where the mechanism says so, and a panel can answer the next one by link', async () => {
@@ -95,12 +104,21 @@ describe('decisions', () => {
     await passTo(intake, '2027-10-15T10:00:00Z');
     const file = await fileOf(intake, id);
     expect(file).toMatchObject({ state: 'reasonable-grounds', dueFor: 'final' });
-    expect(file.records.at(-1)).toMatchObject({ facts: { source: 'silence' }, happenedAt: expect.stringMatching(/^2027-09-03T10:0/), mayRetract: false });
+    expect(file.records.at(-1)).toMatchObject({
+      facts: { source: 'silence' },
+      happenedAt: expect.stringMatching(/^2027-09-03T10:0/),
+      mayRetract: false,
+    });
     expect(await fileOf(intake, british)).toMatchObject({ state: 'referred', isOverdue: true });
 
     const link = { step: 'final', body: 'panel', asks: 'decision', subject: 'Case 5' };
     expect((await attempt(intake, 'ida.identifier', id, 'answer-links', link)).body.obstacle).toBe('opinion-missing');
-    await record(intake, 'ida.identifier', id, 'opinions', { step: 'final', outcome: 'positive', reasons, document: 'Letter of 14 October' });
+    await record(intake, 'ida.identifier', id, 'opinions', {
+      step: 'final',
+      outcome: 'positive',
+      reasons,
+      document: 'Letter of 14 October',
+    });
     await record(intake, 'ida.identifier', id, 'answer-links', link);
     const path = (await fileOf(intake, id)).answerLinks?.[0]?.path ?? '';
     const post = async (members: number) => {
@@ -117,9 +135,13 @@ describe('decisions', () => {
     const onPaper = { outcome: 'positive', document: 'File 4711' };
     expect(await refused('ida.identifier', id, 'decisions', { step: 'document', ...onPaper })).toBe('409 step-not-open opinion-missing');
     await record(intake, 'ida.identifier', id, 'opinions', { step: 'document', outcome: 'positive', reasons });
-    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', outcome: 'positive' })).toBe('422 invalid-fields #/document');
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', outcome: 'positive' })).toBe(
+      '422 invalid-fields #/document',
+    );
     await decide(intake, id, 'document', 'positive', onPaper);
-    expect(await refused('ida.identifier', id, 'decisions', { step: 'statement', ...onPaper })).toBe('409 step-not-open cooperation-missing');
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'statement', ...onPaper })).toBe(
+      '409 step-not-open cooperation-missing',
+    );
     await record(intake, 'ida.identifier', id, 'cooperation', { given: true });
     await decide(intake, id, 'statement', 'positive', onPaper);
     await record(intake, 'ida.identifier', id, 'permits', { event: 'requested' });
@@ -143,7 +165,10 @@ describe('decisions', () => {
     expect(await refused('rita.representative', id, 'retractions', { ...notification })).toBe('409 not-retractable');
     await record(intake, 'ida.identifier', id, 'retractions', { ...notification });
     expect((await record(intake, 'ida.identifier', id, 'retractions', { ...decision })).state).toBe('referred');
-    expect((await fileOf(intake, id)).records.filter(({ isRetracted }) => isRetracted).map(({ kind }) => kind)).toEqual(['decision', 'notification']);
+    expect((await fileOf(intake, id)).records.filter(({ isRetracted }) => isRetracted).map(({ kind }) => kind)).toEqual([
+      'decision',
+      'notification',
+    ]);
   });
 });
 

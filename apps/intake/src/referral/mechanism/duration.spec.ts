@@ -11,13 +11,17 @@ const ZONES = [
 ];
 
 /* The expected values come from Intl and plain counting, and from none of the code under test. */
-const formats = new Map(ZONES.map((timeZone) => [timeZone, new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })]));
+const formats = new Map(
+  ZONES.map((timeZone) => [timeZone, new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })]),
+);
 const shown = (at: Date | number, zone: string): string => formats.get(zone)?.format(at) ?? '';
 const dayAt = (at: Date | number, zone: string): string => shown(at, zone).slice(0, 10);
 const plus = (day: string, days: number): string => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
 const zone = fc.constantFrom(...ZONES);
-const anyInstant = fc.integer({ min: Date.UTC(2026, 0, 1) / 60_000, max: Date.UTC(2033, 0, 1) / 60_000 }).map((minutes) => minutes * 60_000);
+const anyInstant = fc
+  .integer({ min: Date.UTC(2026, 0, 1) / 60_000, max: Date.UTC(2033, 0, 1) / 60_000 })
+  .map((minutes) => minutes * 60_000);
 const nearMonthEnd = fc
   .tuple(fc.integer({ min: 0, max: 83 }), fc.integer({ min: -96, max: 24 }))
   .map(([month, hours]) => Date.UTC(2026, month, 1, hours));

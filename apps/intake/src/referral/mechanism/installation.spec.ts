@@ -42,7 +42,12 @@ const refusal = (loading: Promise<unknown>) =>
 test('an installation adds its own mechanism, with its organisations and calendar', async () => {
   const { mechanisms, referrers } = await load(OWN);
   expect(mechanisms).toMatchObject([
-    { id: 'ci', title: 'Côte d’Ivoire', keeper: 'cnltp', calendar: { timeZone: 'Africa/Abidjan', weekend: [6, 7], holidays: ['2027-08-07'] } },
+    {
+      id: 'ci',
+      title: 'Côte d’Ivoire',
+      keeper: 'cnltp',
+      calendar: { timeZone: 'Africa/Abidjan', weekend: [6, 7], holidays: ['2027-08-07'] },
+    },
   ]);
   expect(referrers.get('helpline')).toBe('ngo');
 });

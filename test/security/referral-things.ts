@@ -1,0 +1,49 @@
+import { localTime, referralNumberOf } from '@safeguard/contracts';
+import { baselineCase, dayFrom, registered } from '../e2e/cases.js';
+import type { Mesh } from '../e2e/mesh.js';
+import type { Asker, Things } from './thing.js';
+
+const REASONS = 'Long enough to be a reason that somebody wrote down.';
+const NORTH = { authority: 'authority-north', identification: 'authority-north', oversight: 'authority-north' } as const;
+const asker = (role: Asker['role'], organisation = 'elsewhere'): Asker => ({ sub: `${organisation}.${role}`, role, organisation });
+const [LAWYER, COUNSELLOR, REFERRER] = [asker('representative'), asker('counsellor'), asker('identifier')];
+const KEEPER = { ...asker('identifier', 'authority-north'), sub: 'keeping.identifier' };
+
+type Post = (path: string, body: object, by: Asker) => Promise<Record<string, string>>;
+
+/** A refused child's referral with a lawyer, a counsellor, a court challenge, a claim, an offence and a match. */
+export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
+  const [today, yesterday] = [localTime(mesh.clock.now(), 'Asia/Tbilisi').day, dayFrom(mesh, -1)];
+  const form = { encounteredAt: `${yesterday}T00:00:00Z`, ageGroup: 'child', consent: 'child' };
+  const { referralId = '' } = await post('/api/referrals', form, asker('first-responder'));
+  const { referralId: second = '' } = await post('/api/referrals', form, REFERRER);
+  const { draftId = '' } = await post('/api/referral-drafts', { form }, REFERRER);
+
+  const add = async (path: string, body: object, by: Asker): Promise<string> =>
+    (await post(`/api/referrals/${referralId}/${path}`, body, by))['recordId'] ?? '';
+  for (const { sub, role } of [LAWYER, COUNSELLOR]) await add('invitations', { userId: mesh.userIdOf(sub), role }, KEEPER);
+  const onPaper = { step: 'status', body: 'law-enforcement', document: 'Order 12', reasons: REASONS };
+  const recordId = await add('decisions', { ...onPaper, outcome: 'negative' }, KEEPER);
+  const challengeId = await add('challenges', { type: 'court', reasons: REASONS }, LAWYER);
+  const claim = { country: 'GE', currency: 'GEL', limitationDate: 'unknown' };
+  const claimId = await add('claims', { ...claim, route: 'civil' }, LAWYER);
+  const offenceId = await add('offences', { category: 'other', compelled: true, status: 'charged' }, LAWYER);
+  const caseRef = await registered(mesh, baselineCase(mesh));
+  const { match } = await post(`/api/referrals/${referralId}/matches`, { case: caseRef }, KEEPER);
+  const { matchId } = match as unknown as { matchId: string };
+
+  const body = {
+    ...{ ...onPaper, ...claim, recordId, challengeId, referralId: second, userId: mesh.userIdOf(LAWYER.sub), case: caseRef },
+    ...{ ageGroup: 'child', dependants: 1, participants: ['identifier', 'police'], countries: ['GE'], text: referralNumberOf(referralId) },
+    ...{ notifiedOn: today, through: dayFrom(mesh, 90), amountClaimed: 100 },
+    ...Object.fromEntries(['assessedOn', 'appointedOn', 'advisedOn', 'reviewedOn', 'paidOn'].map((field) => [field, yesterday])),
+  };
+  const file = { of: NORTH, invited: [LAWYER.sub, COUNSELLOR.sub], body };
+  const ofReferrer = ({ sub }: Asker): boolean => sub === REFERRER.sub;
+  return [
+    [/\/referral-drafts\/\{|^GET \/api\/referral-drafts$/, { of: ofReferrer, at: { draftId } }],
+    [/\/referral-receipts/, { of: ofReferrer, at: { referralId: second } }],
+    [/^(GET \/api\/referrals|POST \/api\/referrals\/search|GET \/api\/referral-matches)$/, { ...file, at: { referralId } }],
+    [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId } }],
+  ];
+}
