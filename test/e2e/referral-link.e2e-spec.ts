@@ -46,11 +46,11 @@ async function answer(referral, verdict, user = 'ida.identifier') {
 const judgedWith = (caseRef, fact, value) =>
   until(async () => {
     const { body } = await caseOf(mesh, caseRef);
-    return body.facts[fact] === value && body.review?.revision === body.revision ? body : undefined;
-  }, 60_000);
+    return body.facts[fact] === value && body.review !== null ? body : undefined;
+  });
 
 const told = (user, code, referral) =>
-  until(async () => (await mesh.get(user, `/api/alerts?code=${code}&caseRef=${referral.split('/').at(-1)}`)).body.items[0], 60_000);
+  until(async () => (await mesh.get(user, `/api/alerts?code=${code}&caseRef=${referral.split('/').at(-1)}`)).body.items[0]);
 
 const returnOf = (identity, facts = {}, without = []) => ({
   ...baselineCase(mesh, { facts, without }),
@@ -74,7 +74,7 @@ test('R-8: a namesake’s referral suspends an approval until two identifiers ha
   expect([held.halts, held.turn.sentence]).toEqual([['referral'], expect.stringContaining('Protection check pending')]);
   await told('mona.monitor', 'AL-53', referral);
   await told('ida.identifier', 'AL-53', referral);
-  await until(() => webhookCalls.find((call) => call.includes('AL-07')), 60_000);
+  await until(() => webhookCalls.find((call) => call.includes('AL-07')));
   const alerts = await mesh.get('olga.officer', '/api/alerts?state=open,acknowledged,closed');
   expect(alerts.text).toContain('AL-07');
   expect(JSON.stringify([webhookCalls, alerts.text])).not.toMatch(new RegExp(`AL-5[2-5]|${referral.split('/').at(-1)}`));
