@@ -156,6 +156,7 @@ export function Screen() {
     setFilter(next);
   };
   const countOfView = useCounts(filter);
+  const canExport = isAuthority(roles) && typed === '' && (countOfView(filter.view)?.count ?? 0) > 0;
   const views = (Object.keys(VIEWS) as View[]).filter((view) => view !== 'second' || roles.includes('senior-officer'));
   return (
     <Page
@@ -199,7 +200,7 @@ export function Screen() {
             {t(isChoosing ? 'worklist.select-end' : 'worklist.select')}
           </Button>
         )}
-        <Suspense>{isAuthority(roles) && typed === '' && <ExportButton filter={queryOf(filter, order)} />}</Suspense>
+        <Suspense>{canExport && <ExportButton filter={queryOf(filter, order)} />}</Suspense>
         {order !== 'due' && (
           <Button variant="subtle" onClick={() => sort('due')}>
             {t('worklist.reset-order')}
