@@ -287,7 +287,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.locator('input[type=file]').setInputFiles({ name: 'partners.json', mimeType: 'application/json', buffer });
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Preview the file' }).click();
-    await page.getByText(/^New: 1\. .* Refused: 1\.$/).waitFor();
+    await page.getByText(/^New: 1\. .* Rejected: 1\.$/).waitFor();
     await page.getByRole('region', { name: 'Rejected' }).getByText('The format is not valid.').waitFor();
     await page
       .getByRole('region', { name: 'Skipped' })
@@ -350,7 +350,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     const system = page.getByRole('region', { name: 'https://hooks.example/safeguard' });
     await system.getByLabel('Event type').selectOption('return.status-changed');
     await system.getByRole('button', { name: 'Subscribe' }).click();
-    await system.getByRole('button', { name: 'Remove: Return status changes' }).waitFor();
+    await system.getByRole('button', { name: 'Unsubscribe: Return status changes' }).waitFor();
     await system.getByRole('button', { name: 'Send a test message' }).click();
     await system.getByRole('button', { name: 'Delivery log' }).click();
     await system.getByRole('row').nth(1).waitFor();

@@ -69,7 +69,7 @@ describe('what an open page shows', () => {
       expect(await form.innerText()).toMatch(/starts: The person, The guardian.*a parent travels with their own children/s);
       await record();
       await form.getByText(saying('papers:told.not-begun')).waitFor();
-      await form.getByText(/begins: The guardian$/).waitFor();
+      await form.getByText(/starts: The guardian$/).waitFor();
       await form.getByLabel('The guardian').check();
       await record();
       await page.getByText(saying('papers:told.done')).waitFor();
@@ -282,7 +282,7 @@ describe('what an open page shows', () => {
     await hide(page, false);
     const news = page.locator('.news');
     for (const code of ['AL-43', 'AL-30']) {
-      await news.getByText(saying(`alerts:${code}`)).waitFor();
+      await news.getByText(saying(`alert-titles:alert.${code}`)).waitFor();
       await news.getByRole('button').click();
     }
     await news.waitFor({ state: 'detached' });

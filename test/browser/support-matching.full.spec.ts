@@ -28,7 +28,7 @@ describe('finding support at the destination', () => {
     await adding.getByRole('button', { name: 'Add a partner' }).click();
 
     const suited = page.getByRole('form', { name: 'Groups supported' });
-    for (const found of ['Licensed', 'Has a child safeguarding policy', 'Staff who work', 'Lesbian, gay', 'Minorities']) {
+    for (const found of ['Licensed', 'Has a child safeguarding policy', 'Staff who work', 'Lesbian, gay', 'At-risk minorities']) {
       await suited.getByRole('checkbox', { name: new RegExp(`^${found}`) }).check();
     }
     expect(await barriers(page)).toEqual([]);
@@ -86,7 +86,7 @@ describe('finding support at the destination', () => {
     await places.getByText('Recruitment: Albania, Tiranë').waitFor();
     await page.getByLabel('Member of an at-risk minority').selectOption({ label: 'Disclosed by the person' });
     await page.getByLabel('Other information').selectOption('exploitationTypes');
-    await choose(page.getByRole('combobox', { name: 'Forms of exploitation' }), 'Labour: construction', 'building');
+    await choose(page.getByRole('combobox', { name: 'Forms of exploitation' }), 'Labour: construction', 'construc');
     const danger = page.getByRole('group', { name: 'Locations unsafe for the person' });
     await danger.getByLabel('Reason (restricted access)').fill('Nobody would read this.');
     await page.getByRole('button', { name: 'Save the changes' }).click();
@@ -133,7 +133,7 @@ describe('finding support at the destination', () => {
     await along.getByLabel('Given names').fill('Ben');
     expect(await barriers(page)).toEqual([]);
     await along.getByRole('button', { name: 'Add an accompanying person' }).click();
-    await page.getByText(saying('case:turn.child-along')).first().waitFor();
+    await page.getByText('is or may be a child, and has no parent on this return').first().waitFor();
     await along.getByRole('button', { name: /^Individual assessment: Sibling/ }).click();
     await along.getByLabel('Relationship').selectOption('child');
     await along.getByLabel('Age', { exact: true }).selectOption('0-11');
@@ -265,7 +265,7 @@ describe('finding support at the destination', () => {
     for (const [label, value] of [
       ['Funder', 'Return Fund'],
       ['Maximum per return', '4000'],
-      ['Months after arrival', '6'],
+      ['Months funded after arrival', '6'],
       ['Payment term in days', '30'],
     ] as const)
       await page.getByLabel(label).fill(value);
