@@ -1,6 +1,7 @@
 import { AuditLogConfig } from '@safeguard/audit';
+import { Seal } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { IsIn, IsInt, IsOptional, IsString, IsUrl, Length, Matches, Max, Min } from 'class-validator';
+import { IsIn, IsInt, IsJSON, IsOptional, IsString, IsUrl, Length, Matches, Max, Min } from 'class-validator';
 
 const HTTP = { protocols: ['http', 'https'], require_tld: false, require_protocol: true };
 
@@ -35,6 +36,8 @@ export class IssuerConfig extends AuditLogConfig {
   @IsString() @Length(3, 200) readonly ISSUER_MAIL_FROM!: string;
   /** Organisations nobody is invited into, besides those that other issuers are bound to; separated by commas. */
   @IsOptional() @IsString() @Matches(/^[a-z0-9-]+(,[a-z0-9-]+)*$/) readonly ISSUER_CLOSED_ORGANISATIONS?: string;
+  /** JSON object of the organisations whose staff sign in here, each with the roles that operators may give them. */
+  @IsOptional() @IsJSON() readonly ISSUER_STAFF?: string;
   /** Systems of partners that sign in here: a JWK set of their public keys, each with `kid` (the client id), `organisation` and `roles`. */
   @IsOptional() @IsString() @Length(2, 100_000) readonly ISSUER_SYSTEMS?: string;
   /** Limit per address on attempts to sign in, recover an account or accept an invitation. */
@@ -52,3 +55,6 @@ export class IssuerConfig extends AuditLogConfig {
     return this.ISSUER_REDIRECT_URIS.split(',').filter((uri) => uri !== '');
   }
 }
+
+export const sealOf = ({ ISSUER_KEY_FILE: file }: Pick<IssuerConfig, 'ISSUER_KEY_FILE'>): Seal =>
+  new Seal({ file, variable: 'ISSUER_KEY_FILE', context: 'safeguard:issuer' });

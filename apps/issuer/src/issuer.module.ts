@@ -24,7 +24,8 @@ import { InvitationController } from './invitation/invitation.controller.js';
 import { PeopleClient } from './invitation/people.client.js';
 import { SendingLimits } from './invitation/sending-limits.service.js';
 import { Invitations } from './invitation/invitation.service.js';
-import { IssuerConfig } from './issuer.config.js';
+import { Staff } from './invitation/staff.service.js';
+import { IssuerConfig, sealOf } from './issuer.config.js';
 import { OpenSessions } from './oidc/open-sessions.service.js';
 import { ProviderConfiguration } from './oidc/provider-configuration.service.js';
 import { SignInProvider } from './oidc/sign-in-provider.service.js';
@@ -36,9 +37,6 @@ import { Pages } from './page/pages.service.js';
 import { SignInController } from './sign-in/sign-in.controller.js';
 import { SignInService } from './sign-in/sign-in.service.js';
 import { Systems } from './system/systems.service.js';
-
-const sealOf = ({ ISSUER_KEY_FILE: file }: IssuerConfig): Seal =>
-  new Seal({ file, variable: 'ISSUER_KEY_FILE', context: 'safeguard:issuer' });
 
 @Module({})
 export class IssuerModule {
@@ -79,6 +77,7 @@ export class IssuerModule {
         SignInProvider,
         SigningKeys,
         SignInService,
+        Staff,
         Systems,
         Upkeep,
       ],

@@ -4,7 +4,7 @@ import type { DemoUser } from '@safeguard/identity';
 import { errors } from 'oidc-provider';
 import type { ClientMetadata } from 'oidc-provider';
 import type { Provider, ResourceServer } from 'oidc-provider';
-import { INVITED_ROLES } from '../invitation/may-invite.js';
+import { isStaffRole } from '../invitation/may-invite.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { keptKey, publicPart } from './kept-key.store.js';
 
@@ -14,8 +14,6 @@ export const DEMO_USER_GRANT = 'urn:safeguard:demo-user';
 export const demoSecretOf = (clientId: string): string => `demo-secret-of-${clientId}`;
 
 const OWN_MACHINE = /^(?:localhost|.+\.localhost|127(?:\.\d+){3}|\[::1\])$/;
-
-const isInvitable = (role: string): boolean => (INVITED_ROLES as readonly string[]).includes(role);
 
 /** The invented people and machines of the demonstration. Switched off, as it is unless told otherwise, there are none. */
 @Injectable()
@@ -39,7 +37,7 @@ export class Demonstration {
 
   /** Its authorities and offices: nobody is invited into them. */
   closedOrganisations(): string[] {
-    return this.users().flatMap(({ organisation, roles }) => (roles.every(isInvitable) ? [] : [organisation]));
+    return this.users().flatMap(({ organisation, roles }) => (roles.some(isStaffRole) ? [organisation] : []));
   }
 
   machineClaims(clientId: string | undefined): Record<string, unknown> {

@@ -1,8 +1,8 @@
 import { Injectable, Logger } from '@nestjs/common';
+import type { Role } from '@safeguard/contracts';
 import { Problem } from '@safeguard/platform';
 import { randomUUID } from 'node:crypto';
 import { IssuerConfig } from '../issuer.config.js';
-import type { InvitedRole } from './may-invite.js';
 
 const TIMEOUT_MS = 10_000;
 
@@ -14,7 +14,7 @@ export interface OnBehalfOf {
 export interface CaseAccess {
   readonly caseRef: string;
   readonly userId: string;
-  readonly role: InvitedRole;
+  readonly role: Role;
 }
 
 /** What is read of intake's answers. */

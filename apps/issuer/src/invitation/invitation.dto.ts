@@ -1,23 +1,23 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsMailAddress } from '@safeguard/contracts';
+import { IsMailAddress, ROLES } from '@safeguard/contracts';
+import type { Role } from '@safeguard/contracts';
 import { ORGANISATION_ID } from '@safeguard/identity';
 import { LANGUAGES } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
 import { INVITATION_STATES } from './invitation.js';
 import type { InvitationState } from './invitation.js';
-import { INVITED_ROLES } from './may-invite.js';
-import type { InvitedRole } from './may-invite.js';
 
 /** Who is to sign in, as what. */
 export class NewInvitationDto {
-  @ApiProperty({ enum: INVITED_ROLES, isArray: true })
+  /** Only operators give staff roles, one per account, in the organisations that the list of invitations names under `staff`. */
+  @ApiProperty({ enum: ROLES, isArray: true })
   @IsArray()
   @ArrayMinSize(1)
-  @ArrayMaxSize(INVITED_ROLES.length)
+  @ArrayMaxSize(ROLES.length)
   @ArrayUnique()
-  @IsIn(INVITED_ROLES, { each: true })
-  roles!: InvitedRole[];
+  @IsIn(ROLES, { each: true })
+  roles!: Role[];
 
   /** Organisation they belong to: the partner, the law firm, the guardianship service. */
   @ApiProperty({ example: 'legal-aid' }) @Matches(ORGANISATION_ID) organisation!: string;
@@ -45,7 +45,7 @@ export class AccountInvitationDto {
   /** Their user id (`issuer|subject`), known before they accept. */
   @ApiProperty() userId!: string;
   @ApiProperty() organisation!: string;
-  @ApiProperty({ enum: INVITED_ROLES, isArray: true }) roles!: readonly InvitedRole[];
+  @ApiProperty({ enum: ROLES, isArray: true }) roles!: readonly Role[];
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) caseRef!: string | null;
   /** User id of whoever invited them. */
   @ApiProperty() invitedBy!: string;
@@ -55,7 +55,14 @@ export class AccountInvitationDto {
   @ApiProperty({ enum: INVITATION_STATES }) state!: InvitationState;
 }
 
+export class StaffOrganisationDto {
+  @ApiProperty() organisation!: string;
+  @ApiProperty({ enum: ROLES, isArray: true }) roles!: readonly Role[];
+}
+
 export class InvitationPageDto {
+  /** For operators: the organisations whose staff sign in here, and the roles that they may hold. */
+  @ApiProperty({ type: StaffOrganisationDto, isArray: true }) staff!: StaffOrganisationDto[];
   @ApiProperty({ type: AccountInvitationDto, isArray: true }) items!: AccountInvitationDto[];
   /** Cursor of the next page; null after the last. */
   @ApiProperty({ type: String, nullable: true }) next!: string | null;

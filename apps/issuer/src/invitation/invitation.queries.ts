@@ -106,3 +106,18 @@ export async function noteReleased(tx: Tx, invitationId: string, by: string): Pr
 export async function noteRevoked(tx: Tx, invitationId: string, by: string, at: Date): Promise<void> {
   await tx.query('UPDATE invitation SET revoked_at = $3, revoked_by = $2 WHERE invitation_id = $1', [invitationId, by, at]);
 }
+
+/** Includes deactivated accounts. Two are enough to tell that there is more than one. */
+export async function operatorAccounts(tx: Tx): Promise<string[]> {
+  const rows = await tx.query<{ id: string }[]>("SELECT account_id AS id FROM account WHERE 'operator' = ANY (roles) LIMIT 2");
+  return rows.map(({ id }) => id);
+}
+
+/** The first operator's unconfirmed invitation of a second, if nobody has used it. */
+export async function revokeSecondOperator(tx: Tx, by: string, at: Date): Promise<void> {
+  await tx.query(
+    `UPDATE invitation SET revoked_at = $2, revoked_by = $1
+      WHERE roles = ARRAY['operator'] AND invited_by = $1 AND NOT renews AND NOT needs_release AND accepted_at IS NULL AND revoked_at IS NULL`,
+    [by, at],
+  );
+}

@@ -16,7 +16,7 @@ import { InvitationMail } from './invitation-mail.client.js';
 import { PeopleClient } from './people.client.js';
 import { stateOf } from './invitation.js';
 import type { Invitation } from './invitation.js';
-import type { AccountInvitationDto, NewInvitationDto } from './invitation.dto.js';
+import type { AccountInvitationDto, InvitationPageDto, NewInvitationDto } from './invitation.dto.js';
 import {
   findOfAccount,
   insertInvitation,
@@ -29,6 +29,7 @@ import {
 import type { InvitationRow } from './invitation.queries.js';
 import { invitationRefusal, looksAfter } from './may-invite.js';
 import { SendingLimits } from './sending-limits.service.js';
+import { Staff } from './staff.service.js';
 
 export const INVITATION = 'invitation';
 const PAGE = 50;
@@ -48,11 +49,12 @@ export class Invitations {
     private readonly directories: Directories,
     private readonly sender: ActingAccount,
     private readonly limits: SendingLimits,
+    private readonly staff: Staff,
   ) {}
 
   /** 403 `not-yours-to-invite` says which rule forbids it; of a case intake decides, in the inviter's name. */
   async invite(caller: Caller, who: OnBehalfOf, idempotencyKey: string, dto: NewInvitationDto): Promise<AccountInvitationDto> {
-    const refusal = invitationRefusal(caller, dto, this.closed);
+    const refusal = invitationRefusal(caller, dto, this.closed, this.staff.roles);
     if (refusal !== null) throw new Problem('not-yours-to-invite', 403, 'You may not send this invitation.', { refusal });
     if (this.directories.have(dto.email)) {
       const detail = 'must not be an address of an authority whose staff sign in directly';
@@ -93,6 +95,7 @@ export class Invitations {
 
   private async keep(tx: Tx, caller: Caller, accountId: string, secret: string, dto: NewInvitationDto): Promise<AccountInvitationDto> {
     const now = this.clock.now();
+    const isSecondOperator = await this.staff.appointsSecondOperator(tx, caller, dto.roles);
     const invitation = {
       invitationId: newId(),
       accountId,
@@ -106,7 +109,7 @@ export class Invitations {
       invitedAt: now,
       expiresAt: new Date(now.getTime() + this.config.ISSUER_INVITATION_HOURS * HOUR_MS),
       // Whoever is let into a partner is handed people: neither a deceived operator nor a bribed one lets anybody in alone.
-      needsRelease: caller.roles.includes('operator') && dto.caseRef === undefined,
+      needsRelease: caller.roles.includes('operator') && dto.caseRef === undefined && !isSecondOperator,
     };
     await insertInvitation(tx, digestOf(secret), {
       ...invitation,
@@ -166,7 +169,7 @@ export class Invitations {
   async list(
     caller: Caller,
     { limit = PAGE, cursor }: { limit?: number; cursor?: string },
-  ): Promise<{ items: AccountInvitationDto[]; next: string | null }> {
+  ): Promise<InvitationPageDto> {
     const before = decodeId(cursor);
     const of = caller.roles.includes('operator') ? null : caller.organisation;
     const rows = await this.transactions.run(caller, async (tx) => {
@@ -178,7 +181,8 @@ export class Invitations {
     });
     const items = rows.slice(0, limit).map((row) => this.view(caller, row));
     const last = items.at(-1);
-    return { items, next: rows.length > limit && last !== undefined ? encodeCursor([last.invitationId]) : null };
+    const staff = of === null ? [...this.staff.roles].map(([organisation, roles]) => ({ organisation, roles })) : [];
+    return { staff, items, next: rows.length > limit && last !== undefined ? encodeCursor([last.invitationId]) : null };
   }
 
   private async showOut(invitation: Invitation, who: OnBehalfOf): Promise<void> {

@@ -77,7 +77,7 @@ describe('an invitation', () => {
   });
 
   test.each([
-    ['an officer’s role', 'carla.coordinator', { ...COLLEAGUE, roles: ['officer'] }, 422],
+    ['an officer’s role', 'carla.coordinator', { ...COLLEAGUE, roles: ['officer'] }, 403],
     ['a lawyer by a coordinator', 'carla.coordinator', LAWYER, 403],
     ['into an authority', 'otto.operator', { ...COLLEAGUE, roles: ['partner-coordinator'], organisation: 'authority-north' }, 403],
     ['into one with a directory', 'olga.officer', { ...LAWYER, organisation: 'authority-south' }, 403],

@@ -1,4 +1,4 @@
-import type { InvitedRole } from './may-invite.js';
+import type { Role } from '@safeguard/contracts';
 
 /** A link for one person, and what they become by it. */
 export interface Invitation {
@@ -6,7 +6,7 @@ export interface Invitation {
   readonly accountId: string;
   readonly renews: boolean;
   readonly organisation: string;
-  readonly roles: readonly InvitedRole[];
+  readonly roles: readonly Role[];
   readonly caseRef: string | null;
   readonly invitedBy: string;
   /** Mark of the person behind that account, where their issuer gives one. */

@@ -1,13 +1,14 @@
+import { wordsIn } from '@safeguard/contracts';
+import type { Role } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
 import { alert, layout } from './layout.js';
 import type { Reader } from './layout.js';
 import { passkeyForm } from './passkey-form.js';
-import type { InvitedRole } from '../invitation/may-invite.js';
 
 export interface InvitationContent {
   readonly organisation: string;
-  readonly roles: readonly InvitedRole[];
+  readonly roles: readonly Role[];
   readonly name: string;
   readonly renews: boolean;
   readonly passkey?: { readonly ceremony: string; readonly options: object } | undefined;
@@ -17,13 +18,14 @@ export interface InvitationContent {
 /** What the invitation is for, and the two ways to sign in from now on. */
 export function invitationPage(reader: Reader, { passkey, message, ...about }: InvitationContent): string {
   const { text } = reader;
+  const words = wordsIn(reader.language);
   const name = html`<label>${text.name}<input name="name" required maxlength="100" autocomplete="name" value="${about.name}" /></label>`;
   const content = html`${alert(message)}
     <dl>
       <dt>${text.organisation}</dt>
       <dd>${about.organisation}</dd>
       <dt>${text.role}</dt>
-      <dd>${about.roles.map((role) => text.roles[role]).join(', ')}</dd>
+      <dd>${about.roles.map((role) => words.get(`who.${role}`) ?? role).join(', ')}</dd>
     </dl>
     <p>${text.neverAsked}</p>
     ${passkey && html`<section>${passkeyForm(text, { kind: 'create', ...passkey, button: text.createPasskey, fields: name })}</section>`}

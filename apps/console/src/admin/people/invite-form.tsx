@@ -7,17 +7,30 @@ import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 type Invitation = components['schemas']['NewInvitationDto'];
 const COLLEAGUES = ['partner-caseworker', 'partner-coordinator'] as const satisfies readonly Invitation['roles'][number][];
 
-/** An operator lets in the first person of a partner, who invites the others. Their link is sent to them and shown to nobody. */
-export function InviteForm({ isForColleagues }: { readonly isForColleagues: boolean }) {
+interface Props {
+  readonly isForColleagues: boolean;
+  /** Organisations whose staff sign in with an invited account. */
+  readonly staff: readonly components['schemas']['StaffOrganisationDto'][];
+}
+
+/** An operator invites staff, and the first person of a partner, who invites the others. The link is mailed and shown to nobody. */
+export function InviteForm({ isForColleagues, staff }: Props) {
   const { t, i18n } = useTranslation(['people', 'terms']);
   const own = useMe().organisation;
+  const called = useOrganisations();
+  const positions = staff.map(({ organisation, roles }) => ({
+    group: called(organisation),
+    items: roles.map((role) => ({ value: `${role} ${organisation}`, label: t(`terms:who.${role}`) })),
+  }));
   const initial = {
-    role: isForColleagues ? 'partner-caseworker' : 'partner-coordinator',
+    // A staff role is followed by its organisation.
+    role: isForColleagues ? 'partner-caseworker' : staff.length > 0 ? '' : 'partner-coordinator',
     organisation: isForColleagues ? own : '',
     name: '',
     email: '',
@@ -26,8 +39,10 @@ export function InviteForm({ isForColleagues }: { readonly isForColleagues: bool
   const [typed, keep, forget] = useKept('new invitation', initial);
   const invite = api.useMutation('post', '/api/invitations');
   const send = async (): Promise<void> => {
-    const { role, name, ...rest } = typed;
-    await invite.mutateAsync({ body: { ...rest, roles: [role as (typeof COLLEAGUES)[number]], ...(name === '' ? {} : { name }) } });
+    const { name, email, language } = typed;
+    const [role, organisation = typed.organisation] = typed.role.split(' ');
+    const roles = [role] as Invitation['roles'];
+    await invite.mutateAsync({ body: { email, language, organisation, roles, ...(name === '' ? {} : { name }) } });
     forget();
   };
   const field = (name: keyof typeof initial) => ({
@@ -46,15 +61,21 @@ export function InviteForm({ isForColleagues }: { readonly isForColleagues: bool
         }}
       >
         <Stack maw={560}>
-          {isForColleagues ? (
+          {isForColleagues && (
             <NativeSelect
               {...field('role')}
               description={t('invite.role-explained')}
               data={COLLEAGUES.map((value) => ({ value, label: t(`terms:who.${value}`) }))}
             />
-          ) : (
-            <TextInput {...field('organisation')} required maxLength={64} />
           )}
+          {staff.length > 0 && (
+            <NativeSelect
+              {...field('role')}
+              required
+              data={['', ...positions, { value: 'partner-coordinator', label: t('terms:who.partner-coordinator') }]}
+            />
+          )}
+          {!isForColleagues && typed.role === 'partner-coordinator' && <TextInput {...field('organisation')} required maxLength={64} />}
           <TextInput {...field('name')} maxLength={100} autoComplete="off" />
           <TextInput {...field('email')} type="email" required maxLength={254} autoComplete="off" />
           <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />

@@ -51,7 +51,7 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
           {t(`invitation.${state}`)}
         </Badge>
       </Group>
-      {state === 'waiting' && mayRelease && <ReleaseForm invitationId={invitationId} />}
+      {state === 'waiting' && mayRelease && <ReleaseForm invitationId={invitationId} isStaff={!roles.includes('partner-coordinator')} />}
       {isOpen && (
         <Group mt="xs">
           <Button size="xs" variant="default" loading={revoke.isPending} onClick={() => revoke.mutate({ params })}>
@@ -105,17 +105,18 @@ export function Screen() {
   const invites = (['operator', 'partner-coordinator'] as const).find((role) => roles.includes(role));
   const invitations = api.useInfiniteQuery('get', '/api/invitations', { params: { query: {} } }, BY_CURSOR);
   const accounts = api.useInfiniteQuery('get', '/api/accounts', { params: { query: {} } }, BY_CURSOR);
+  const staff = invitations.data?.pages[0]?.staff ?? [];
   const accountName = useAccountName();
   const known = accounts.data?.pages.flatMap((page) => page.items) ?? [];
   /** Whoever was invited themselves has a number where others have a name. */
   const nameOf = (user: string): string => known.find(({ accountId }) => user.endsWith(`|${accountId}`))?.name ?? accountName(user);
   return (
     <Page title={t('menu')}>
-      <Text>{t(`explained.${invites ?? 'officer'}`)}</Text>
-      {invites !== undefined && (
+      <Text>{t(`explained.${staff.length > 0 ? 'staff' : (invites ?? 'officer')}`)}</Text>
+      {invites !== undefined && !invitations.isPending && (
         <>
           <ProveIdentity />
-          <InviteForm isForColleagues={invites === 'partner-coordinator'} />
+          <InviteForm isForColleagues={invites === 'partner-coordinator'} staff={staff} />
         </>
       )}
       <Title order={2}>{t('invitations')}</Title>

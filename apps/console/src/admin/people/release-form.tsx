@@ -6,7 +6,7 @@ import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 /** The second operator is not shown where the link went: he says where it must have gone. */
-export function ReleaseForm({ invitationId }: { readonly invitationId: string }) {
+export function ReleaseForm({ invitationId, isStaff }: { readonly invitationId: string; readonly isStaff: boolean }) {
   const { t } = useTranslation('people');
   const [typed, keep, forget] = useKept(`release of ${invitationId}`, { email: '' });
   const release = api.useMutation('post', '/api/invitations/{invitationId}/release');
@@ -19,8 +19,8 @@ export function ReleaseForm({ invitationId }: { readonly invitationId: string })
     >
       <Stack gap="xs" mt="xs" maw={560}>
         <TextInput
-          label={t('invitation.address')}
-          description={t('invitation.address-explained')}
+          label={t(isStaff ? 'invitation.staff-address' : 'invitation.address')}
+          description={t(isStaff ? 'invitation.staff-address-explained' : 'invitation.address-explained')}
           type="email"
           required
           maxLength={254}

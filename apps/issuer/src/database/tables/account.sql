@@ -3,15 +3,17 @@ CREATE POLICY account_ended ON account FOR UPDATE
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
     OR organisation = (SELECT own_organisation())
-    AND NOT roles && ARRAY['representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );
 CREATE POLICY account_seen ON account FOR SELECT
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
     OR organisation = (SELECT own_organisation())
-    AND NOT roles && ARRAY['representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );
 CREATE POLICY account_system ON account USING ((SELECT acts_for_the_system()));
 

@@ -3,15 +3,17 @@ CREATE POLICY invitation_ended ON invitation FOR UPDATE
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
     OR organisation = (SELECT own_organisation())
-    AND NOT roles && ARRAY['representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );
 CREATE POLICY invitation_seen ON invitation FOR SELECT
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
     OR organisation = (SELECT own_organisation())
-    AND NOT roles && ARRAY['representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );
 CREATE POLICY invitation_sent ON invitation FOR INSERT
   WITH CHECK (invited_organisation = (SELECT own_organisation()) AND invited_by = (SELECT current_setting('app.user_id', true)));

@@ -1,8 +1,5 @@
-import type { InvitedRole } from '../../invitation/may-invite.js';
-
 /** Every sentence of the issuer's pages and mails, in one language. */
 export interface Catalogue {
-  readonly roles: Readonly<Record<InvitedRole, string>>;
   readonly signIn: string;
   readonly withPasskey: string;
   readonly passkeyHint: string;

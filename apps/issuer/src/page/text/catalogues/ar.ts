@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const ar: Catalogue = {
-  roles: {
-    'partner-coordinator': 'منسّق لدى الشريك',
-    'partner-caseworker': 'أخصائي حالات لدى الشريك',
-    representative: 'ممثل قانوني',
-    guardian: 'وصي',
-    counsellor: 'مستشار مستقل',
-  },
   signIn: 'تسجيل الدخول',
   withPasskey: 'تسجيل الدخول بمفتاح مرور',
   passkeyHint: 'يطلب جهازك بصمة إصبعك أو وجهك أو رمز PIN الخاص به.',

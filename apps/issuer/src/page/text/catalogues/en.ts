@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const en: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Partner coordinator',
-    'partner-caseworker': 'Partner caseworker',
-    representative: 'Legal representative',
-    guardian: 'Guardian',
-    counsellor: 'Independent counsellor',
-  },
   signIn: 'Sign in',
   withPasskey: 'Sign in with a passkey',
   passkeyHint: 'Your device asks for your fingerprint, your face or its PIN.',

@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const es: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Coordinación del socio',
-    'partner-caseworker': 'Profesional del socio',
-    representative: 'Representante legal',
-    guardian: 'Tutor o tutora',
-    counsellor: 'Asesoría independiente',
-  },
   signIn: 'Iniciar sesión',
   withPasskey: 'Iniciar sesión con una llave de acceso',
   passkeyHint: 'Su dispositivo le pide la huella, el rostro o su PIN.',

@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const fr: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Coordination partenaire',
-    'partner-caseworker': 'Intervenant·e partenaire',
-    representative: 'Représentant·e juridique',
-    guardian: 'Tuteur ou tutrice',
-    counsellor: 'Conseil indépendant',
-  },
   signIn: 'Se connecter',
   withPasskey: 'Se connecter avec une clé d’accès',
   passkeyHint: 'Votre appareil demande votre empreinte, votre visage ou son code PIN.',

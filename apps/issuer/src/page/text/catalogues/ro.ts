@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const ro: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Coordonare partener',
-    'partner-caseworker': 'Lucrător al partenerului',
-    representative: 'Reprezentant juridic',
-    guardian: 'Tutore',
-    counsellor: 'Consilier independent',
-  },
   signIn: 'Autentificare',
   withPasskey: 'Autentificare cu o cheie de acces',
   passkeyHint: 'Dispozitivul vă cere amprenta, fața sau codul PIN.',

@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const ru: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Координатор партнёра',
-    'partner-caseworker': 'Специалист партнёра',
-    representative: 'Юридический представитель',
-    guardian: 'Опекун',
-    counsellor: 'Независимый консультант',
-  },
   signIn: 'Войти',
   withPasskey: 'Войти с ключом доступа',
   passkeyHint: 'Устройство попросит отпечаток пальца, лицо или свой PIN-код.',

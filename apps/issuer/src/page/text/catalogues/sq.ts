@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const sq: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Koordinim i partnerit',
-    'partner-caseworker': 'Punonjës i partnerit',
-    representative: 'Përfaqësues ligjor',
-    guardian: 'Kujdestar',
-    counsellor: 'Këshilltar i pavarur',
-  },
   signIn: 'Hyrje',
   withPasskey: 'Hyni me një çelës kalimi',
   passkeyHint: 'Pajisja ju kërkon gjurmën e gishtit, fytyrën ose PIN-in e saj.',

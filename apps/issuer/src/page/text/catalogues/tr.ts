@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const tr: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Ortak kuruluş koordinatörü',
-    'partner-caseworker': 'Ortak kuruluş vaka görevlisi',
-    representative: 'Hukuki temsilci',
-    guardian: 'Vasi',
-    counsellor: 'Bağımsız danışman',
-  },
   signIn: 'Giriş yap',
   withPasskey: 'Geçiş anahtarıyla giriş yap',
   passkeyHint: 'Cihazınız parmak izinizi, yüzünüzü veya PIN kodunu ister.',

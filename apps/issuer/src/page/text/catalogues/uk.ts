@@ -1,13 +1,6 @@
 import type { Catalogue } from '../catalogue.js';
 
 export const uk: Catalogue = {
-  roles: {
-    'partner-coordinator': 'Координатор партнера',
-    'partner-caseworker': 'Фахівець партнера',
-    representative: 'Юридичний представник',
-    guardian: 'Опікун',
-    counsellor: 'Незалежний консультант',
-  },
   signIn: 'Увійти',
   withPasskey: 'Увійти з ключем доступу',
   passkeyHint: 'Ваш пристрій попросить відбиток пальця, обличчя або свій PIN-код.',
