@@ -99,7 +99,7 @@ export default {
     {
       name: 'amqplib-only-in-messaging',
       severity: 'error',
-      from: { pathNot: ['^libs/messaging/', '^test/', '^apps/[^/]+/test/', '\\.spec\\.ts$'] },
+      from: { pathNot: ['^libs/messaging/', '^apps/cli/src/broker\\.client\\.ts$', '^test/', '^apps/[^/]+/test/', '\\.spec\\.ts$'] },
       to: { path: 'node_modules/amqplib/' },
     },
     { name: 'cel-only-in-rules', severity: 'error', from: { pathNot: '^libs/rules/' }, to: { path: 'node_modules/@marcbachmann/cel-js/' } },

@@ -7,7 +7,7 @@ import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { pause } from './runtime/processes.mjs';
 import { paint, say } from './runtime/progress.mjs';
-import { demoToken, runningMesh } from './runtime/running-system.mjs';
+import { demoToken, NoDemonstration, runningMesh } from './runtime/running-system.mjs';
 
 const { baseline, cases } = JSON.parse(readFileSync(new URL('./demo-cases.json', import.meta.url), 'utf8'));
 /** Read from the source, because a clone used with Docker Compose has no build. */
@@ -253,6 +253,6 @@ async function main() {
 try {
   await main();
 } catch (error) {
-  say(`\n${paint(31, '✗')} ${error instanceof Refused || !error.stack ? error.message : error.stack}`);
+  say(`\n${paint(31, '✗')} ${error instanceof Refused || error instanceof NoDemonstration || !error.stack ? error.message : error.stack}`);
   process.exitCode = 1;
 }

@@ -12,7 +12,8 @@ const CONNECTIONS: Readonly<Record<string, string>> = {
 };
 
 const LAUNCHER = [
-  ['`SAFEGUARD_DATA`', '`.data`', 'The data folder.'],
+  ['`SAFEGUARD_DATA`', '`.data`', 'The data folder. A global installation uses `~/.local/share/return-safeguard`.'],
+  ['`SAFEGUARD_GATEWAY_PORT`, `SAFEGUARD_ISSUER_PORT`', 'a free port', 'If set, the start fails instead of taking another port.'],
   ['`SAFEGUARD_CACHE`', '`~/.cache/return-safeguard`', 'Where PostgreSQL, RabbitMQ and Chromium are unpacked. Follows `XDG_CACHE_HOME`.'],
   ['`SAFEGUARD_DEMO_CASES`', '`true`', 'With `false`, a new demonstration starts without invented cases.'],
   ['`DATABASE_URL`', 'bundled server', 'Your PostgreSQL, as a role that may create roles and databases.'],
@@ -49,7 +50,7 @@ export function settingsPage(): string {
   const connections = Object.entries(CONNECTIONS).map(([name, meaning]) => [`\`${name}\``, 'required', meaning]);
   return `# Settings
 
-\`npm run reference\` generates this page from the \`*.config.ts\` files. All settings are environment variables. An empty value counts as unset, and an invalid one stops the start.
+\`npm run reference\` generates this page from the \`*.config.ts\` files. All settings are environment variables. \`npm start\` and \`return-safeguard\` also read them from \`settings.env\` in the data folder; the environment wins. An empty value counts as unset, and an invalid one stops the start.
 
 \`npm start\` and Compose set the internal addresses, database roles and key files themselves, along with \`STOP_GRACE_SECONDS\` and \`ISSUER_TOKEN_SECONDS\`. They pass on the other settings. See [what production needs](../../operations/install.md#production).
 

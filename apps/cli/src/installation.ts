@@ -23,7 +23,7 @@ export function findInstallation(env: Environment = process.env): Installation {
   if (isInstalled(installation)) return installation;
   throw new Error(
     `There is no installation in ${installation.layout.root}. ` +
-      'Set SAFEGUARD_DATA to its data folder, or create one with "return-safeguard init".',
+      'Run this as its owner, set SAFEGUARD_DATA to its data folder, or create one with "return-safeguard init".',
   );
 }
 

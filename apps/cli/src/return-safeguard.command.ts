@@ -3,6 +3,10 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { REPOSITORY } from '#local/install.mjs';
 import { addDemoCommands } from './demonstration/demo.command.js';
+import { addDoctorCommand } from './doctor/doctor.command.js';
+import { addInitCommands } from './init/init.command.js';
+import { locateInstallation } from './installation.js';
+import { runProgram } from './run-program.js';
 import { addStartCommand } from './start/start.command.js';
 import { addToolCommands } from './tools/tools.command.js';
 
@@ -18,12 +22,22 @@ const program = new Command('return-safeguard')
   .showHelpAfterError('Add --help to see the options.')
   .addHelpText('after', '\nSet SAFEGUARD_DATA to use another data folder.');
 
+addInitCommands(program);
 addStartCommand(program);
+addDoctorCommand(program);
 addDemoCommands(program);
 addToolCommands(program);
 
+/** Node reads NODE_EXTRA_CA_CERTS only at its start, so a value from the settings file needs a new process. `start` passes it on itself. */
+async function run(args: readonly string[]): Promise<void> {
+  const { NODE_EXTRA_CA_CERTS } = locateInstallation().settings;
+  if (NODE_EXTRA_CA_CERTS && !process.env['NODE_EXTRA_CA_CERTS'] && args[0] !== 'start')
+    process.exitCode = await runProgram('deploy/local/return-safeguard.mjs', args, { NODE_EXTRA_CA_CERTS });
+  else await program.parseAsync(args, { from: 'user' });
+}
+
 try {
-  await program.parseAsync();
+  await run(process.argv.slice(2));
 } catch (error) {
   console.error(process.env['LOG_LEVEL'] === 'debug' || !(error instanceof Error) ? error : error.message);
   process.exitCode ??= 1;

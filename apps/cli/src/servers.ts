@@ -15,6 +15,8 @@ export interface Servers {
   /** The URL of a service's role, such as `intake_owner`, in that role's database. */
   roleUrl(role: string): Promise<string>;
   amqpUrl(): Promise<string>;
+  /** Stops the bundled servers that were started for this work, before its end. */
+  stop(): Promise<void>;
 }
 
 function once<T>(make: () => Promise<T>): () => Promise<T> {
@@ -31,13 +33,16 @@ function externalUrl({ layout, settings }: Installation, name: 'DATABASE_URL' | 
 
 function serversOf(installation: Installation, running: LockHolder | undefined, undo: Undo): Servers {
   const { layout, settings } = installation;
+  const started: { stop(): Promise<void> }[] = [];
+  const stop = async (): Promise<void> => void (await Promise.all(started.splice(0).map((server) => server.stop())));
+  undo.add('A server', stop);
   const databaseUrl = once(async () => {
     const external = externalUrl(installation, 'DATABASE_URL');
     if (external !== undefined) return external;
     const password = passwordOf(installation, 'postgres');
     if (running) return `postgres://postgres:${password}@127.0.0.1:${String(running.ports?.['postgres'])}/postgres`;
     const { keeper, url } = await ownDatabase(layout, password);
-    undo.add('PostgreSQL', () => keeper.stop());
+    started.push(keeper);
     return url;
   });
   const amqpUrl = once(async () => {
@@ -47,7 +52,7 @@ function serversOf(installation: Installation, running: LockHolder | undefined, 
     if (running) return `amqp://${BROKER_USER}:${password}@127.0.0.1:${String(running.ports?.['amqp'])}/${VHOST}`;
     refuseMovedFolder(layout, settings);
     const { keeper, url } = await ownBroker(layout, password);
-    undo.add('RabbitMQ', () => keeper.stop());
+    started.push(keeper);
     return url;
   });
   const roleUrl = async (role: string): Promise<string> => {
@@ -57,7 +62,7 @@ function serversOf(installation: Installation, running: LockHolder | undefined, 
     url.password = encodeURIComponent(passwordOf(installation, role));
     return url.href;
   };
-  return { running, databaseUrl, roleUrl, amqpUrl };
+  return { running, databaseUrl, roleUrl, amqpUrl, stop };
 }
 
 /**

@@ -18,9 +18,9 @@ import { loadDemoCases, planDemoCases } from './demo-cases.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, IS_PACKAGE } from '../install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
 import { PORTS, SERVICES } from './services.mjs';
-import { claimPort } from './ports.mjs';
+import { claimPort, claimThisPort } from './ports.mjs';
 import { abandonPrograms, killServers, pause, ProgramFailed } from './processes.mjs';
-import { paint, say, step } from './progress.mjs';
+import { asTyped, paint, say, step } from './progress.mjs';
 import { endLeftoverBroker } from '../servers/rabbitmq.mjs';
 import { dataFolder, endLeftoverPostgres } from '../servers/postgres.mjs';
 import { NothingToRunOn, ownBroker, ownDatabase } from '../servers/servers.mjs';
@@ -96,10 +96,22 @@ async function startServers(layout, secrets, undo, goOn) {
   return { databaseUrl: results[0].value, amqpUrl: results[1].value };
 }
 
+/** A proxy or a public address depends on these ports, so no other may be taken in their place. */
+const FIXED_PORTS = { gateway: 'SAFEGUARD_GATEWAY_PORT', issuer: 'SAFEGUARD_ISSUER_PORT' };
+
 async function claimPorts() {
   const ports = {};
+  for (const [name, setting] of Object.entries(FIXED_PORTS)) {
+    if (!process.env[setting]) continue;
+    const port = Number(process.env[setting]);
+    if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new UserError(`${setting} must be a port number.`);
+    if (Object.values(ports).includes(port)) throw new UserError(`The gateway and the issuer need different ports. Change ${setting}.`);
+    ports[name] = await claimThisPort(port).catch(() => {
+      throw new UserError(`Port ${port}, which ${setting} gives the ${name}, is in use. Stop the program that listens on it.`);
+    });
+  }
   for (const name of ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer', 'mail']) {
-    ports[name] = await claimPort(PORTS[name]);
+    ports[name] ??= await claimPort(PORTS[name]);
   }
   return ports;
 }
@@ -186,7 +198,7 @@ export async function start(flags) {
       ProgramFailed,
       InstallRefused,
     ].some((kind) => error instanceof kind);
-    say(`\n${paint(31, 'Not started.')} ${expected ? error.message : error.stack}`);
+    say(`\n${paint(31, 'Not started.')} ${expected ? asTyped(error.message) : error.stack}`);
     await undo.run();
     process.exit(1);
   }

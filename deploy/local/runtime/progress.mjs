@@ -1,4 +1,6 @@
 /** Says what goes on: a step that takes longer than a second gets a line, and another every ten seconds. */
+import { IS_PACKAGE } from '../install.mjs';
+
 const colours = process.stdout.isTTY && !process.env.NO_COLOR;
 export const paint = (code, text) => (colours ? `\u001b[${code}m${text}\u001b[0m` : text);
 
@@ -6,6 +8,11 @@ export const paint = (code, text) => (colours ? `\u001b[${code}m${text}\u001b[0m
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 
 export const say = (text = '') => process.stdout.write(`${text}\n`);
+
+/** Messages name the npm scripts of a clone. An installed package has the command instead. */
+export const asTyped = (text) =>
+  IS_PACKAGE ? text.replaceAll(/npm (?:run (?:-s )?)?(start|demo|token)(?: --(?= ))?/g, 'npx return-safeguard $1') : text;
+
 const seconds = (since) => `${((Date.now() - since) / 1000).toFixed(1)} s`;
 
 /** Runs one step; `work` gets a function to name what it is just doing. */

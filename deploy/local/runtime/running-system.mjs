@@ -3,6 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataLayout } from './data-folder.mjs';
 import { isAlive } from './processes.mjs';
+import { asTyped } from './progress.mjs';
+
+export class NoDemonstration extends Error {}
 
 /** SAFEGUARD_URL and SAFEGUARD_ISSUER_URL name another one (Docker Compose); else the one of this data folder. */
 export function runningMesh(env = process.env) {
@@ -13,10 +16,10 @@ export function runningMesh(env = process.env) {
   } catch {
     // no lock, nothing runs
   }
-  if (!holder || !isAlive(holder.pid)) throw new Error('Nothing is running here. In another terminal: npm start');
-  if (!holder.address) throw new Error('npm start is still busy starting; try again in a moment.');
+  if (!holder || !isAlive(holder.pid)) throw new NoDemonstration(asTyped('Nothing is running here. In another terminal: npm start'));
+  if (!holder.address) throw new NoDemonstration('The system is still starting; try again in a moment.');
   if (!holder.issuer)
-    throw new Error('The running system uses your own issuers, so demonstration users and their tokens are not available.');
+    throw new NoDemonstration('The running system is a real installation, so demonstration users and their tokens are not available.');
   return { address: holder.address, issuer: holder.issuer };
 }
 

@@ -5,6 +5,11 @@ export const SERVICES: readonly string[];
 export const NODE_MEMORY_ENV: Readonly<Record<string, string>>;
 export const AUDIENCE: string;
 export function operatorsSettings(service: string, env: Readonly<Record<string, string | undefined>>): Record<string, string>;
+export function withOperatorsSettings(
+  service: string,
+  own: Record<string, string>,
+  env: Readonly<Record<string, string | undefined>>,
+): Record<string, string>;
 export function environmentOf(
   service: string,
   world: {

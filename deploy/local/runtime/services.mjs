@@ -101,7 +101,7 @@ const OPERATORS_SETTINGS = {
     ...prefixed('GATEWAY', 'UPSTREAM_TIMEOUT_SECONDS UPSTREAM_CONNECTIONS STREAMS STREAMS_PER_CALLER HEARTBEAT_SECONDS'),
   ],
   issuer: [
-    ...prefixed('ISSUER', 'TRUSTED_PROXIES CLOSED_ORGANISATIONS SYSTEMS AUDIENCE CLIENT_SECRET_FILE'),
+    ...prefixed('ISSUER', 'TRUSTED_PROXIES CLOSED_ORGANISATIONS STAFF SYSTEMS AUDIENCE CLIENT_SECRET_FILE'),
     ...prefixed('ISSUER', 'KEY_DAYS INVITATION_HOURS ATTEMPTS_PER_MINUTE RATE_PER_MINUTE'),
   ],
 };
@@ -111,6 +111,19 @@ export function operatorsSettings(service, env) {
   return Object.fromEntries(
     [...OF_EVERY_SERVICE, ...OPERATORS_SETTINGS[service]].flatMap((name) => (env[name] ? [[name, env[name]]] : [])),
   );
+}
+
+/** How this machine reaches others. Node and its libraries read these, so every service gets them. */
+const OF_THE_NETWORK = /^(?:NODE_EXTRA_CA_CERTS|OTEL_\w+|(?:HTTPS?|NO)_PROXY|(?:https?|no)_proxy)$/;
+
+const networkSettings = (env) => Object.fromEntries(Object.entries(env).filter(([name, value]) => value && OF_THE_NETWORK.test(name)));
+
+/** A service's own environment with the operator's settings on top. */
+export function withOperatorsSettings(service, own, env) {
+  const all = { ...own, ...networkSettings(env), ...operatorsSettings(service, env) };
+  // Intake accepts exactly one source of wrapping keys.
+  if (all.INTAKE_TRANSIT_URL || all.INTAKE_PERSON_KEYS) delete all.INTAKE_PERSON_KEY_FILE;
+  return all;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The settings file of an installation: `NAME=value` lines, as Node's `--env-file` reads them. */
 import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 
 export function readSettingsFile({ settingsFile }) {
@@ -12,5 +13,8 @@ export function readSettingsFile({ settingsFile }) {
 /** The file's settings, overridden by the environment. An empty variable does not override. */
 export function settingsOf(layout, env = process.env) {
   const fromFile = Object.entries(readSettingsFile(layout)).filter(([name]) => !env[name]);
-  return { ...env, ...Object.fromEntries(fromFile) };
+  const settings = { ...env, ...Object.fromEntries(fromFile) };
+  // The services run in another working directory.
+  if (settings.NODE_EXTRA_CA_CERTS) settings.NODE_EXTRA_CA_CERTS = resolve(env.NODE_EXTRA_CA_CERTS ? '.' : layout.root, settings.NODE_EXTRA_CA_CERTS);
+  return settings;
 }

@@ -4,7 +4,7 @@ import { auditKeyFile } from './audit-keys.mjs';
 import { REPOSITORY } from '../install.mjs';
 import { Keeper } from './supervisor.mjs';
 import { startMailSink } from '../mail-sink.mjs';
-import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, operatorsSettings, SERVICES } from './services.mjs';
+import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, SERVICES, withOperatorsSettings } from './services.mjs';
 import { say, step } from './progress.mjs';
 import { databaseUrl } from '../provision.mjs';
 import { serviceProcess, untilHealthy } from './service-process.mjs';
@@ -70,13 +70,13 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
   return {
     address: at('gateway'),
     issuer: demonstration ? own : undefined,
-    summary: (ms) => printSummary({ ms, address: at('gateway'), issuer: demonstration ? own : undefined, layout, ports }),
+    summary: (ms) => printSummary({ ms, address: world.publicUrl, issuer: demonstration ? own : undefined, layout, ports }),
   };
 }
 
 async function startService(service, { layout, world, undo, at, goOn }) {
   const file = join(DIST, `apps/${service}/src/main.js`);
-  const env = { ...environmentOf(service, world), ...operatorsSettings(service, process.env) };
+  const env = withOperatorsSettings(service, environmentOf(service, world), process.env);
   const { keeper, crashes } = keep(service, { file, env, logs: layout.logs }, undo);
   await keeper.up();
   await untilHealthy(service, `${at(service)}/health/ready`, { gaveUp: () => hopeless(crashes, goOn, layout, service) });

@@ -1,5 +1,6 @@
 /** What `npm start` prints when everything is running: the address, who can sign in, and what to try. */
-import { paint, say } from './progress.mjs';
+import { existsSync } from 'node:fs';
+import { asTyped, paint, say } from './progress.mjs';
 
 const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`;
 
@@ -17,12 +18,14 @@ export function printSummary({ ms, address, issuer, layout }) {
     say('  The sign-in page lists the other roles.');
   }
   say(`\n  Data: ${layout.root}`);
+  if (existsSync(layout.settingsFile)) say(`  Settings: ${layout.settingsFile}`);
   say(`  Logs: ${layout.logs}`);
   if (!process.env.NOTIFICATION_SMTP_URL) say(`  E-mails are saved, not sent: ${layout.mail}`);
   say(`  API reference: ${address}/api/docs`);
   say('\n  To try in another terminal:');
-  if (issuer) say('    npm run demo');
-  if (issuer) say(`    curl -s -H "Authorization: Bearer $(npm run -s token -- olga.officer)" ${address}/api/returns`);
+  if (issuer) say(asTyped('    npm run demo'));
+  if (issuer) say(asTyped(`    curl -s -H "Authorization: Bearer $(npm run -s token -- olga.officer)" ${address}/api/returns`));
+  else say('    npx return-safeguard doctor');
   say(`    curl -s ${address}/api/openapi.json | head -c 600`);
   say('\n  Press Ctrl-C to stop.\n');
 }

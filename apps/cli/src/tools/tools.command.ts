@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { findInstallation } from '../installation.js';
 import { runProgram } from '../run-program.js';
 import { withServers } from '../servers.js';
+import { audit } from './audit.service.js';
 
 /** A DATABASE_URL in the environment names country-risk's database. Without one, the local installation's is used. */
 async function runOnCountryRisk(file: string, args: readonly string[]): Promise<number> {
@@ -23,8 +24,6 @@ function reviews(args: readonly string[]): Promise<number> {
   return args[0] === 'replay' ? runOnCountryRisk(file, args) : runProgram(file, args);
 }
 
-const audit = (args: readonly string[]): Promise<number> => runProgram('dist/libs/audit/src/verify/audit.command.js', args);
-
 /** These programs also run alone in the services' containers, so each reads its own arguments and prints its own help. */
 export function addToolCommands(program: Command): void {
   const tools = [
@@ -40,6 +39,8 @@ export function addToolCommands(program: Command): void {
       .allowUnknownOption()
       .argument('[arguments...]')
       .action(async (args: string[]) => {
-        process.exitCode = await run(args);
+        // Without arguments, each prints its usage.
+        if (args.includes('--help') || args.includes('-h')) await run([]);
+        else process.exitCode = await run(args);
       });
 }

@@ -10,7 +10,7 @@ import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { RulebookService, SHIPPED_RULEBOOK } from '../rulebook/rulebook.service.js';
 
 if (process.argv.slice(2).join(' ') !== 'replay --all') {
-  process.stderr.write('npm run reviews -- replay --all    makes every stored review again (DATABASE_URL) and compares the bytes\n');
+  process.stderr.write('return-safeguard reviews replay --all    recomputes every stored review and compares it byte for byte\n');
   process.exit(2);
 }
 

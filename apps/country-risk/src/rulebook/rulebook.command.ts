@@ -11,13 +11,13 @@ import { describeDifference, diffRulebooks } from './diff-rulebooks.js';
 import { loadRulebook } from './load-rulebook.js';
 import type { SafeguardRule } from './rulebook-content.js';
 
-const USAGE = `npm run -s rulebook -- check [FOLDER]   loads and checks the rulebook that ships, or that one; says file, line and rule of what is wrong
-npm run -s rulebook -- explain SG-03    one safeguard or factor in plain words, with conditions and sources
-npm run -s rulebook -- evaluate FILE    works a JSON list of cases (- = standard input) and prints a JSON list of results
-npm run -s rulebook -- coverage [FOLDER]
+const USAGE = `return-safeguard rulebook check [FOLDER]   loads and checks the rulebook that ships, or that one; says file, line and rule of what is wrong
+return-safeguard rulebook explain SG-03    one safeguard or factor in plain words, with conditions and sources
+return-safeguard rulebook evaluate FILE    works a JSON list of cases (- = standard input) and prints a JSON list of results
+return-safeguard rulebook coverage [FOLDER]
                                         what its written cases show of every rule; fails while a branch of a condition is not shown both ways
-npm run -s rulebook -- diff A B [--json]      what B says otherwise than A; each a folder, or the digest of a rulebook in the database (DATABASE_URL)
-npm run -s rulebook -- impact FOLDER [--json] [--limit 50] [--after CASEREF]
+return-safeguard rulebook diff A B [--json]      what B says otherwise than A; each a folder, or the digest of a rulebook in the database (DATABASE_URL)
+return-safeguard rulebook impact FOLDER [--json] [--limit 50] [--after CASEREF]
                                         which open returns (DATABASE_URL) would gain, lose or change safeguards; writes nothing
 `;
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 test('a mistyped option ends with 2, "could not look", and not with the 1 of a finding', () => {
   const command = ['dist/libs/audit/src/verify/audit.command.js', 'verify', '--databse', 'x'];
   const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
-  expect([status, stderr]).toEqual([2, expect.stringMatching(/^Unknown option '--databse'.*\nnpm run -s audit/)]);
+  expect([status, stderr]).toEqual([2, expect.stringMatching(/^Unknown option '--databse'.*\nreturn-safeguard audit/)]);
 });
 
 test('a second file after one --kept is refused, not passed over', () => {

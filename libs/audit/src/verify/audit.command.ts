@@ -15,13 +15,14 @@ import type { LogSource } from './log-source.js';
 import { openSource } from './open-source.js';
 import { verifyLog } from './verify-log.js';
 
-const USAGE = `npm run -s audit -- <command> <where> [options]
-  checkpoint   prints the newest signed checkpoint; keep it: npm run -s audit -- checkpoint … > intake-2027-03-01.checkpoint
+const USAGE = `return-safeguard audit <command> <where> [options]
+  checkpoint   prints the newest signed checkpoint; keep it: return-safeguard audit checkpoint … > intake-2027-03-01.checkpoint
   verify       reads the whole log and names everything that was changed, removed, added or moved
   export       writes the log into --to FOLDER as C2SP tlog-tiles lays it out
   witness      keeps the newest checkpoint of each log in --folder FOLDER, cosigned when the log only grew: a server for --key's logs
                on --port (8089) of this machine, signing with --witness-key FILE (Ed25519, PEM) as --name NAME
 where: --url https://HOST/api/audit/SERVICE (token in AUDIT_TOKEN) | --database postgres://… | --folder FOLDER
+       without these, the local installation's log of --service SERVICE (verify: all logs; otherwise intake's)
   --key KEY        the log's verifier key, or a file of them; needed to verify. Get it from somebody you trust, not from the log
   --witness KEY    a witness's verifier key, or a file of them; each must have cosigned something
   --kept FILE      a checkpoint kept from earlier; as often as wanted

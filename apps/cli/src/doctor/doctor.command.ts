@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+import type { Command } from 'commander';
+import { paint } from '#local/runtime/progress.mjs';
+import { findInstallation } from '../installation.js';
+import { withServers } from '../servers.js';
+
+const MARKS = { ok: paint(32, 'ok     '), skipped: paint(2, 'skipped'), failed: paint(31, 'FAILED ') };
+const TOPIC_WIDTH = 13;
+
+async function doctor(options: { token?: string }): Promise<void> {
+  const installation = findInstallation();
+  const token = options.token === undefined ? undefined : readFileSync(options.token === '-' ? 0 : options.token, 'utf8').trim();
+  // Libraries read the proxy settings from the environment.
+  Object.assign(process.env, installation.settings);
+  const [{ examine, TOPICS }, { useOutgoingProxy }, { Logger }] = await Promise.all([
+    import('./doctor.service.js'),
+    import('@safeguard/platform'),
+    import('@nestjs/common'),
+  ]);
+  Logger.overrideLogger(false);
+  await useOutgoingProxy();
+  let failures = 0;
+  await withServers(installation, async (servers) => {
+    console.log(`Checking ${installation.layout.root} (${servers.running ? 'running' : 'stopped'})\n`);
+    for (const topic of TOPICS)
+      for (const finding of await examine(topic, { ...installation, servers, token, now: new Date() })) {
+        console.log(`${MARKS[finding.status]}  ${topic.padEnd(TOPIC_WIDTH)} ${finding.text}`);
+        if (finding.status !== 'failed') continue;
+        failures += 1;
+        console.log(`${' '.repeat(TOPIC_WIDTH + 10)}Fix: ${finding.fix}`);
+      }
+  });
+  console.log(failures === 0 ? '\nNo problems found.' : `\nProblems: ${String(failures)}. Settings are in ${installation.layout.settingsFile}.`);
+  process.exitCode = failures === 0 ? 0 : 1;
+}
+
+export function addDoctorCommand(program: Command): void {
+  program
+    .command('doctor')
+    .description('check the installation, and name the fix for each problem')
+    .option('--token <file>', 'also check the claims of this access token ("-" reads standard input)')
+    .action(doctor);
+}

@@ -1,0 +1,39 @@
+import { reasonOf } from '../network.js';
+import { BACKUP_FIX, checkBackupAge } from './backup-age.service.js';
+import { checkCertificates } from './certificates.service.js';
+import { checkCountryData } from './country-data.service.js';
+import { failed } from './finding.js';
+import type { Check, Finding, Subject } from './finding.js';
+import { checkKeyFiles, checkWrappingKey } from './keys.service.js';
+import { checkBroker, checkDatabase, checkMail } from './servers.service.js';
+import { checkSignIn, checkStaff } from './sign-in.service.js';
+
+const PRIVATE_CA = 'For a private certificate authority, set NODE_EXTRA_CA_CERTS.';
+const AFTER_DATABASE = 'Fix the database first, and start Return Safeguard once.';
+
+/** Each with the fix for the case that the check itself cannot run. */
+const CHECKS = {
+  Database: [checkDatabase, `Check that PostgreSQL runs, and the host, user and password in DATABASE_URL. ${PRIVATE_CA}`],
+  Broker: [checkBroker, `Check that RabbitMQ runs, and the host, user, password and virtual host in AMQP_URL. ${PRIVATE_CA}`],
+  Certificates: [checkCertificates, 'Give complete addresses in GATEWAY_PUBLIC_URL and ISSUER_URL.'],
+  'Sign-in': [checkSignIn, 'Correct OIDC_ISSUERS (docs/operations/sign-in.md).'],
+  Staff: [checkStaff, `Check that ISSUER_STAFF is valid JSON. ${AFTER_DATABASE}`],
+  Mail: [checkMail, `Check the host, port, user and password in NOTIFICATION_SMTP_URL. ${PRIVATE_CA}`],
+  Keys: [checkKeyFiles, 'Run this command as the owner of the data folder.'],
+  'Key store': [checkWrappingKey, 'Restore intake-person.key from your keys archive, unless the database check failed too.'],
+  'Country data': [checkCountryData, AFTER_DATABASE],
+  Backup: [checkBackupAge, BACKUP_FIX],
+} as const satisfies Record<string, readonly [Check, string]>;
+
+export type Topic = keyof typeof CHECKS;
+export const TOPICS = Object.keys(CHECKS) as Topic[];
+
+/** Never throws: a check that cannot run has failed. */
+export async function examine(topic: Topic, subject: Subject): Promise<readonly Finding[]> {
+  const [check, fix] = CHECKS[topic];
+  try {
+    return await check(subject);
+  } catch (error) {
+    return [failed(`${reasonOf(error)}.`, fix)];
+  }
+}

@@ -1,0 +1,71 @@
+import { isIP } from 'node:net';
+import { COUNTRIES } from '@safeguard/contracts';
+import { isLoopback } from '../network.js';
+
+/** What `init` is told, by questions or flags. */
+export interface Answers {
+  readonly url: string;
+  readonly authority: string;
+  readonly country: string;
+  readonly monitor: string;
+  readonly smtpUrl: string;
+  readonly issuerUrl?: string;
+  readonly mailFrom?: string;
+  readonly databaseUrl?: string;
+  readonly amqpUrl?: string;
+  readonly feeds: boolean;
+}
+
+export const NO_MAIL = 'none';
+
+/** Each reader returns the value as it is stored, or throws a sentence that says what is expected. None quotes the value. */
+export type Reader = (text: string) => string;
+
+function webAddress(text: string): string {
+  const url = URL.canParse(text) && /^https?:\/\//i.test(text) ? new URL(text) : undefined;
+  if (url?.href !== `${url?.origin ?? ''}/`) throw new Error('Give an address without a path, such as https://safeguard.example.org.');
+  if (isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0) throw new Error('Use a host name. Passkeys do not work with an IP address.');
+  if (url.protocol === 'http:' && (!isLoopback(url) || url.port === ''))
+    throw new Error('Use https. Plain http works only on this machine, with a port, such as http://localhost:8080.');
+  return url.origin;
+}
+
+function organisationName(text: string): string {
+  if (!/^\P{Cc}{1,100}$/u.test(text) || !/[\p{L}\p{N}]/u.test(text)) throw new Error('Give a name of up to 100 characters.');
+  return text;
+}
+
+function country(text: string): string {
+  const found = COUNTRIES.find((names) => names.some((name) => name.toLowerCase() === text.toLowerCase()));
+  if (found === undefined) throw new Error('Give an ISO 3166-1 country code, such as IT.');
+  return found[0];
+}
+
+const serverUrl =
+  (protocols: readonly string[], example: string): Reader =>
+  (text) => {
+    const url = URL.canParse(text) ? new URL(text) : undefined;
+    if (url === undefined || url.hostname === '' || !protocols.includes(url.protocol))
+      throw new Error(`Give a URL such as ${example}. Percent-encode special characters in the password.`);
+    // The settings file quotes values with apostrophes.
+    return url.href.replaceAll("'", '%27');
+  };
+
+function mailAddress(text: string): string {
+  if (!/^[^\s@'<>]+@[^\s@'<>]+$/.test(text)) throw new Error('Give an address such as safeguard@example.org.');
+  return text;
+}
+
+const smtpUrl = serverUrl(['smtp:', 'smtps:'], 'smtps://user:password@mail.example.org');
+
+export const READERS: Readonly<Record<Exclude<keyof Answers, 'feeds'>, Reader>> = {
+  url: webAddress,
+  issuerUrl: webAddress,
+  authority: organisationName,
+  monitor: organisationName,
+  country,
+  smtpUrl: (text) => (text === NO_MAIL ? text : smtpUrl(text)),
+  mailFrom: mailAddress,
+  databaseUrl: serverUrl(['postgres:', 'postgresql:'], 'postgres://user:password@db.example.org/postgres'),
+  amqpUrl: serverUrl(['amqp:', 'amqps:'], 'amqps://user:password@broker.example.org/safeguard'),
+};

@@ -1,0 +1,94 @@
+import { slugify } from 'transliteration';
+import { NO_MAIL } from './answers.js';
+import type { Answers } from './answers.js';
+
+export type Settings = Readonly<Record<string, string | undefined>>;
+/** Settings under the comment that explains them in the file. */
+type Section = readonly [comment: string, settings: Settings];
+
+const OPERATIONS = 'operations';
+const [GATEWAY_PORT, ISSUER_PORT] = [8080, 8085];
+
+const idOf = (name: string): string =>
+  slugify(name, { allowedChars: 'a-zA-Z0-9' })
+    .slice(0, 63)
+    .replace(/^-+|-+$/g, '');
+
+/** The file quotes values with apostrophes, so JSON must hold none. */
+const json = (value: unknown): string => JSON.stringify(value).replaceAll("'", '\\u0027');
+
+function addresses({ url, issuerUrl }: Answers): Section[] {
+  const gateway = new URL(url);
+  const isDirect = gateway.protocol === 'http:';
+  const beside = `http://${gateway.hostname}:${String(Number(gateway.port) + ISSUER_PORT - GATEWAY_PORT)}`;
+  const issuer = new URL(issuerUrl ?? (isDirect ? beside : `https://accounts.${gateway.host}`));
+  if (issuer.origin === gateway.origin || issuer.protocol !== gateway.protocol)
+    throw new Error('--issuer-url must be another address than --url, with the same scheme.');
+  const proxy = isDirect ? undefined : '127.0.0.1';
+  const signIn = { id: 'invited', label: 'Return Safeguard account', clientId: 'safeguard-gateway' };
+  return [
+    ['Never change these two: accounts, passkeys and audit logs depend on them.', { ISSUER_URL: issuer.origin, AUDIT_ORIGIN: `${gateway.host}/api/audit` }],
+    [
+      'The address that users open, and the ports on 127.0.0.1 behind it and behind ISSUER_URL.',
+      {
+        GATEWAY_PUBLIC_URL: gateway.origin,
+        SAFEGUARD_GATEWAY_PORT: isDirect ? gateway.port : String(GATEWAY_PORT),
+        SAFEGUARD_ISSUER_PORT: isDirect ? issuer.port : String(ISSUER_PORT),
+        GATEWAY_TRUSTED_PROXIES: proxy,
+        ISSUER_TRUSTED_PROXIES: proxy,
+      },
+    ],
+    ['Trusted identity providers. The first is the built-in one.', { OIDC_ISSUERS: json([{ issuer: issuer.origin, audience: 'safeguard', signIn }]) }],
+  ];
+}
+
+function organisations(answers: Answers): Section {
+  const [authority, monitor] = [idOf(answers.authority) || 'authority', idOf(answers.monitor) || 'monitor'];
+  if (authority === monitor) throw new Error('The monitoring body must be another organisation than the authority.');
+  if ([authority, monitor].some((id) => [OPERATIONS, 'system'].includes(id)))
+    throw new Error('The names "Operations" and "System" are reserved. Give the organisation’s full name.');
+  return [
+    'Organisations: the roles that their staff may be given, their names, and the State of each authority.',
+    {
+      ISSUER_STAFF: json({
+        [OPERATIONS]: ['operator', 'analyst', 'partner-liaison'],
+        [authority]: ['officer', 'senior-officer', 'identifier', 'dpo'],
+        [monitor]: ['monitor', 'auditor'],
+      }),
+      GATEWAY_ORGANISATION_NAMES: json({ [OPERATIONS]: 'Operations', [authority]: answers.authority, [monitor]: answers.monitor }),
+      COUNTRY_RISK_AUTHORITY_STATES: json({ [authority]: answers.country }),
+    },
+  ];
+}
+
+function sectionsOf(answers: Answers): Section[] {
+  const { hostname } = new URL(answers.url);
+  return [
+    ...addresses(answers),
+    organisations(answers),
+    [
+      'Without a mail server, invitations and alerts are only saved in the mail folder.',
+      {
+        NOTIFICATION_SMTP_URL: answers.smtpUrl === NO_MAIL ? '' : answers.smtpUrl,
+        NOTIFICATION_MAIL_FROM: answers.mailFrom ?? `safeguard@${hostname.includes('.') ? hostname : `${hostname}.localdomain`}`,
+      },
+    ],
+    ['An approval that rests on unverified evidence needs a senior officer’s signature.', { INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: 'true' }],
+    ['Scheduled downloads of disasters, travel advice and annual figures. ReliefWeb also needs COUNTRY_RISK_FEED_TOKENS.', { COUNTRY_RISK_FEEDS: String(answers.feeds) }],
+    ['Your own servers. Where empty, the bundled server is used.', { DATABASE_URL: answers.databaseUrl ?? '', AMQP_URL: answers.amqpUrl ?? '' }],
+  ];
+}
+
+const linesOf = (settings: Settings): string =>
+  Object.entries(settings)
+    .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value.includes("'") ? `\`${value}\`` : `'${value}'`}\n`]))
+    .join('');
+
+/** The settings file of a new installation. `existing` are settings that the operator put there beforehand; the answers override them. */
+export function initialSettingsFile(answers: Answers, existing: Settings = {}): string {
+  const sections = sectionsOf(answers);
+  const kept = Object.entries(existing).filter(([name]) => sections.every(([, settings]) => settings[name] === undefined));
+  const all: Section[] = [...sections, ['Further settings: see docs/reference/generated/settings.md.', Object.fromEntries(kept)]];
+  const header = '# Return Safeguard. Restart after a change. Keep this file private: it can hold passwords.\n';
+  return [header, ...all.map(([comment, settings]) => `# ${comment}\n${linesOf(settings)}`)].join('\n');
+}

@@ -1,0 +1,59 @@
+import { createInterface } from 'node:readline';
+import { NO_MAIL, READERS } from './answers.js';
+import type { Answers } from './answers.js';
+
+const QUESTIONS = {
+  url: 'Address that users will open, such as https://safeguard.example.org (it cannot change later)',
+  authority: 'Name of the authority that decides on returns',
+  country: 'Country code of that authority, such as IT',
+  monitor: 'Name of the independent body that monitors returns',
+  smtpUrl: `Mail server, such as smtps://user:password@mail.example.org, or "${NO_MAIL}"`,
+} as const;
+
+const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
+export interface Terminal {
+  readonly input: NodeJS.ReadableStream;
+  readonly output: NodeJS.WritableStream;
+}
+
+function checked(flags: Partial<Answers>): Record<string, unknown> {
+  const answers: Record<string, unknown> = { ...flags };
+  for (const [name, read] of Object.entries(READERS)) {
+    const given = answers[name];
+    try {
+      answers[name] = typeof given === 'string' && given !== '' ? read(given.trim()) : undefined;
+    } catch (cause) {
+      throw new Error(`${flagOf(name)}: ${(cause as Error).message}`, { cause });
+    }
+  }
+  return answers;
+}
+
+/** Checks the flags, and asks for what they leave open. A question is repeated until its answer is valid. */
+export async function collectAnswers(flags: Partial<Answers>, { input, output }: Terminal): Promise<Answers> {
+  const answers = checked(flags);
+  const open = (Object.keys(QUESTIONS) as (keyof typeof QUESTIONS)[]).filter((name) => answers[name] === undefined);
+  if (open.length === 0) return answers as unknown as Answers;
+  const prompt = createInterface({ input, output, prompt: '> ' });
+  // Unlike question(), the iterator keeps lines that were pasted together.
+  const lines = prompt[Symbol.asyncIterator]();
+  try {
+    for (const name of open) {
+      output.write(`${QUESTIONS[name]}:\n`);
+      while (answers[name] === undefined) {
+        prompt.prompt();
+        const line = await lines.next();
+        if (line.done === true) throw new Error(`Nothing was set up. Answer the questions, or add ${open.slice(open.indexOf(name)).map(flagOf).join(', ')}.`);
+        try {
+          answers[name] = READERS[name](line.value.trim());
+        } catch (error) {
+          output.write(`${(error as Error).message}\n`);
+        }
+      }
+    }
+  } finally {
+    prompt.close();
+  }
+  return answers as unknown as Answers;
+}

@@ -1,0 +1,1 @@
+export function auditKeyFile(folder: string, service: string): string;
