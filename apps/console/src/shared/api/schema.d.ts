@@ -18451,7 +18451,7 @@ export interface components {
             invitationId: string;
             userId: string;
             organisation: string;
-            roles: ("partner-coordinator" | "partner-caseworker" | "representative" | "guardian" | "counsellor")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
             /** Format: uuid */
             caseRef: string | null;
             invitedBy: string;
@@ -20843,6 +20843,7 @@ export interface components {
             role: "representative" | "guardian" | "counsellor" | "identifier";
         };
         InvitationPageDto: {
+            staff: components["schemas"]["StaffOrganisationDto"][];
             items: components["schemas"]["AccountInvitationDto"][];
             next: string | null;
         };
@@ -21334,7 +21335,7 @@ export interface components {
             text: string;
         };
         NewInvitationDto: {
-            roles: ("partner-coordinator" | "partner-caseworker" | "representative" | "guardian" | "counsellor")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
             /** @example legal-aid */
             organisation: string;
             /** Format: uuid */
@@ -23862,6 +23863,10 @@ export interface components {
             from: string;
             /** Format: date */
             to: string;
+        };
+        StaffOrganisationDto: {
+            organisation: string;
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
         };
         StageFigure: {
             /**
