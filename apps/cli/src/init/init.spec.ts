@@ -1,0 +1,95 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { parseEnv } from 'node:util';
+import { oidcIssuers } from '@safeguard/identity';
+import { makeDataFolder, rememberSettings, secretsOf } from '#local/runtime/data-folder.mjs';
+import { locateInstallation } from '../installation.js';
+import { refuseUsedFolder } from './init.service.js';
+import { initialSettingsFile } from './initial-settings.js';
+import { collectAnswers } from './questions.service.js';
+
+const ANSWERS = {
+  url: 'https://safeguard.example.org',
+  authority: "Ministère de l'Intérieur",
+  country: 'FR',
+  monitor: 'Защитник прав',
+  smtpUrl: 'none',
+  feeds: true,
+};
+
+async function answered(flags: object, ...lines: string[]) {
+  const output = new PassThrough();
+  const answers = await collectAnswers({ feeds: true, ...flags }, { input: Readable.from([lines.join('\r\n')]), output });
+  return { answers, shown: String(output.read() ?? '') };
+}
+
+describe('the questions', () => {
+  test('five answers are enough, and an invalid one is asked again', async () => {
+    const { authority, monitor, url } = ANSWERS;
+    const { answers, shown } = await answered({}, 'http://example.org', `${url}/`, authority, 'Narnia', ' france ', monitor, 'none');
+    expect(answers).toEqual(ANSWERS);
+    expect(shown).toMatch(/Use https\.[^]*Give an ISO 3166-1 country code/);
+  });
+
+  test('flags replace them, and missing answers are named as flags', async () => {
+    expect(await answered(ANSWERS)).toEqual({ answers: ANSWERS, shown: '' });
+    await expect(answered({ url: ANSWERS.url, country: 'FR' }, 'Ministry')).rejects.toThrow('add --monitor, --smtp-url.');
+  });
+
+  test.each([
+    [{ url: 'safeguard.example.org' }, '--url: Give an address without a path'],
+    [{ url: 'https://example.org/safeguard' }, '--url: Give an address without a path'],
+    [{ url: 'http://127.0.0.1:8080' }, '--url: Use a host name'],
+    [{ smtpUrl: 'mail.example.org' }, '--smtp-url: Give a URL such as'],
+    [{ databaseUrl: 'mysql://db' }, '--database-url: Give a URL such as'],
+  ])('%j is refused', async (flags, message) => {
+    await expect(answered({ ...ANSWERS, ...flags })).rejects.toThrow(message);
+  });
+});
+
+describe('the settings file', () => {
+  test('turns on the second signature and the feeds, and keeps names and passwords as given', async () => {
+    const { answers } = await answered({ ...ANSWERS, smtpUrl: "smtps://me:it's%23$1@mail.example.org" });
+    const settings = parseEnv(initialSettingsFile(answers, { LOG_LEVEL: 'warn', COUNTRY_RISK_FEEDS: 'false' }));
+    expect(settings).toMatchObject({
+      INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: 'true',
+      COUNTRY_RISK_FEEDS: 'true',
+      AUDIT_ORIGIN: 'safeguard.example.org/api/audit',
+      ISSUER_URL: 'https://accounts.safeguard.example.org',
+      GATEWAY_TRUSTED_PROXIES: '127.0.0.1',
+      NOTIFICATION_MAIL_FROM: 'safeguard@safeguard.example.org',
+      COUNTRY_RISK_AUTHORITY_STATES: '{"ministere-de-l-interieur":"FR"}',
+      LOG_LEVEL: 'warn',
+    });
+    expect(decodeURIComponent(new URL(settings['NOTIFICATION_SMTP_URL']).password)).toBe("it's#$1");
+    expect(Object.values(JSON.parse(settings['GATEWAY_ORGANISATION_NAMES']))).toEqual(['Operations', ANSWERS.authority, ANSWERS.monitor]);
+    expect(oidcIssuers(settings['OIDC_ISSUERS'])).toMatchObject([{ issuer: settings['ISSUER_URL'] }]);
+  });
+
+  test('on localhost it names the ports, trusts no proxy, and can decline the feeds', () => {
+    const settings = parseEnv(initialSettingsFile({ ...ANSWERS, url: 'http://localhost:9000', feeds: false }));
+    expect(settings).toMatchObject({ SAFEGUARD_GATEWAY_PORT: '9000', ISSUER_URL: 'http://localhost:9005', COUNTRY_RISK_FEEDS: 'false' });
+    expect(settings).not.toHaveProperty('GATEWAY_TRUSTED_PROXIES');
+  });
+
+  test('an authority cannot monitor itself', () => {
+    expect(() => initialSettingsFile({ ...ANSWERS, monitor: ANSWERS.authority.toUpperCase() })).toThrow('another organisation');
+  });
+});
+
+test('only an empty folder is used, or a demonstration that may be deleted', () => {
+  const installation = locateInstallation({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-init-')) });
+  const { layout } = installation;
+  refuseUsedFolder(installation, false);
+  makeDataFolder(layout);
+  secretsOf(layout);
+  expect(() => refuseUsedFolder(installation, false)).toThrow('holds a demonstration. Add --replace-demo');
+  refuseUsedFolder(installation, true);
+  rememberSettings(layout, { OIDC_ISSUERS: '[]' });
+  expect(() => refuseUsedFolder(installation, true)).toThrow('was used with OIDC_ISSUERS');
+  writeFileSync(layout.settingsFile, initialSettingsFile(ANSWERS));
+  expect(() => refuseUsedFolder(installation, true)).toThrow('is already set up');
+  rmSync(layout.root, { recursive: true });
+});
