@@ -1,5 +1,5 @@
 import { queryOnce } from '../database.client.js';
-import { failed, ok, orOk, skipped } from './finding.js';
+import { failed, orOk, skipped } from './finding.js';
 import type { Check, Finding } from './finding.js';
 
 /** The checks without which no return is approved, and how long each counts. A test compares the months with the rulebook. */
