@@ -69,7 +69,9 @@ test('mail: not set, unreachable, and reachable without sending anything', async
 test('sign-in: a demonstration, an unreachable provider, and each wrong claim', async () => {
   expect(await findings('Sign-in')).toMatch(/^failed: .*anybody can sign in.* Fix: .*init/);
   const unreachable = JSON.stringify([{ issuer: `http://${closed}`, audience: 'safeguard' }]);
-  expect(await findings('Sign-in', { OIDC_ISSUERS: unreachable })).toMatch(/^failed: .*ECONNREFUSED.*\nfailed: Invited users cannot sign in/);
+  expect(await findings('Sign-in', { OIDC_ISSUERS: unreachable })).toMatch(
+    /^failed: .*ECONNREFUSED.*\nfailed: Invited users cannot sign in/,
+  );
   const provider = await testIssuer();
   const lastWith = async (forgery: object) => {
     const token = await provider.forgedToken('olga.officer', forgery);
@@ -88,7 +90,9 @@ test('keys: readable by others, damaged, and missing', async () => {
   chmodSync(layout.personKeyFile, 0o644);
   writeFileSync(layout.issuerKeyFile, 'cut off');
   rmSync(join(layout.secrets, 'audit-intake.key'));
-  expect(await findings('Keys')).toMatch(/chmod 600 \S+intake-person.key\n.*issuer.key is unreadable.*Restore.*\n.*audit-intake.key is missing/);
+  expect(await findings('Keys')).toMatch(
+    /chmod 600 \S+intake-person.key\n.*issuer.key is unreadable.*Restore.*\n.*audit-intake.key is missing/,
+  );
 });
 
 test('keys: a transit engine that refuses the token, and one that accepts it', async () => {
@@ -96,7 +100,11 @@ test('keys: a transit engine that refuses the token, and one that accepts it', a
     response.writeHead(url === '/v1/transit/keys/k' && headers['x-vault-token'] === 'right' ? 200 : 403).end('{}'),
   );
   const file = join(layout.root, 'token');
-  const settings = { INTAKE_TRANSIT_URL: `http://127.0.0.1:${await portOf(engine)}/v1/transit`, INTAKE_TRANSIT_KEY: 'k', INTAKE_TRANSIT_TOKEN_FILE: file };
+  const settings = {
+    INTAKE_TRANSIT_URL: `http://127.0.0.1:${await portOf(engine)}/v1/transit`,
+    INTAKE_TRANSIT_KEY: 'k',
+    INTAKE_TRANSIT_TOKEN_FILE: file,
+  };
   writeFileSync(file, 'wrong\n');
   expect(await findings('Key store', settings)).toMatch(/^failed: .*403.* Fix: .*INTAKE_TRANSIT_TOKEN_FILE/);
   writeFileSync(file, 'right\n');
@@ -134,17 +142,28 @@ test('backup: none, too old, and recent', async () => {
 // Needs openssl. The command runs as a process, because Node reads NODE_EXTRA_CA_CERTS only at its start.
 inFullRun('certificates: a private authority is trusted through the settings file, and a near expiry is reported', async () => {
   const [key, cert] = [join(layout.root, 'key.pem'), join(layout.root, 'ca.pem')];
-  const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 5 -subj /CN=localhost -addext subjectAltName=DNS:localhost';
+  const request =
+    'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 5 -subj /CN=localhost -addext subjectAltName=DNS:localhost';
   execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', cert], { stdio: 'ignore' });
   const proxy = createTlsServer({ key: readFileSync(key), cert: readFileSync(cert) }, (socket) => socket.on('error', () => undefined));
   const address = `https://localhost:${await portOf(proxy)}`;
   expect(await findings('Certificates', { GATEWAY_PUBLIC_URL: address })).toMatch(/^failed: .*self-signed.* Fix: .*NODE_EXTRA_CA_CERTS/);
 
-  const settings = [`GATEWAY_PUBLIC_URL=${address}`, 'NODE_EXTRA_CA_CERTS=ca.pem', `DATABASE_URL=postgres://${closed}/x`, `AMQP_URL=amqp://${closed}`];
+  const settings = [
+    `GATEWAY_PUBLIC_URL=${address}`,
+    'NODE_EXTRA_CA_CERTS=ca.pem',
+    `DATABASE_URL=postgres://${closed}/x`,
+    `AMQP_URL=amqp://${closed}`,
+  ];
   writeFileSync(layout.settingsFile, settings.join('\n'));
   const [status, stdout] = await new Promise<[unknown, string]>((resolve) =>
-    execFile(process.execPath, ['deploy/local/return-safeguard.mjs', 'doctor'], { env: { SAFEGUARD_DATA: layout.root } }, (error, out) => resolve([error?.code, out])),
+    execFile(process.execPath, ['deploy/local/return-safeguard.mjs', 'doctor'], { env: { SAFEGUARD_DATA: layout.root } }, (error, out) =>
+      resolve([error?.code, out]),
+    ),
   );
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/ok +Certificates +CN=localhost is trusted.*\nFAILED .*expires on.*\n +Fix: Renew/)]);
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/ok +Certificates +The authorities in \S+ca\.pem are trusted.*\nFAILED .*expires on.*\n +Fix: Renew/),
+  ]);
   proxy.close();
 });

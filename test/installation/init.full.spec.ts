@@ -39,7 +39,11 @@ afterAll(async () => {
 
 test('the first administrator opens the link in a browser, signs in and invites the second operator', async () => {
   const { executablePath, env } = await findChromium();
-  const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-background-networking'], env: { ...process.env, ...env } });
+  const browser = await chromium.launch({
+    executablePath,
+    args: ['--disable-gpu', '--disable-background-networking'],
+    env: { ...process.env, ...env },
+  });
   try {
     const page = await browser.newPage({ locale: 'en' });
     const device = await page.context().newCDPSession(page);
@@ -156,7 +160,12 @@ test('a return is reviewed, supported by a vetted partner and approved with two 
   await officer.send('POST', `${path}/decision`, approve, ready.revision);
   // The evidence has no files, so one signature is not enough.
   expect((await officer.get(path)).state).not.toBe('approved');
-  await senior.send('POST', `${path}/second-approval`, { reasons: 'I checked the original documents against the records.' }, ready.revision);
+  await senior.send(
+    'POST',
+    `${path}/second-approval`,
+    { reasons: 'I checked the original documents against the records.' },
+    ready.revision,
+  );
   expect((await monitor.get(path)).state).toBe('approved');
   const [{ reviewId }] = (await monitor.get(`risk-reviews?caseRef=${caseRef}`)).items;
   expect(JSON.stringify((await monitor.get(`risk-reviews/${reviewId}`)).destination)).not.toMatch(/demonstration|invented/i);
@@ -167,6 +176,8 @@ test('doctor then misses only a backup, and the audit logs and reviews verify', 
   expect(output.match(/^FAILED.*/gm)).toEqual([expect.stringContaining('No backup is on record')]);
   expect(await shell.run('npx return-safeguard reviews replay --all')).toMatch(/^[1-9]\d* reviews replayed, \d+ to the same bytes, 0 not/);
   await shell.stop();
-  expect((await shell.run('npx return-safeguard audit verify')).match(/ 0 findings/g)).toHaveLength(6);
-  expect(await shell.run('npx return-safeguard audit checkpoint --service issuer')).toContain(`${new URL(address).host}/api/audit/issuer\n`);
+  expect((await shell.try('npx return-safeguard audit verify')).output.match(/ 0 findings/g)).toHaveLength(6);
+  expect(await shell.run('npx return-safeguard audit checkpoint --service issuer')).toContain(
+    `${new URL(address).host}/api/audit/issuer\n`,
+  );
 });

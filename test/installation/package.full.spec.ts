@@ -38,13 +38,18 @@ test(
     await shell.run(documented('npm install ../return-safeguard-*.tgz'));
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
     expect(await shell.run('npx return-safeguard --version')).toBe(`${version}\n`);
-    expect(await shell.try('npx return-safeguard reviews replay --all')).toEqual({ status: 1, output: expect.stringMatching(/^There is no installation.*\n$/) });
+    expect(await shell.try('npx return-safeguard reviews replay --all')).toEqual({
+      status: 1,
+      output: expect.stringMatching(/^There is no installation.*\n$/),
+    });
     expect(await shell.run('npx return-safeguard rulebook check')).toContain('all conditions check');
 
     await expectDemonstration(shell);
     expect(await shell.run('npx return-safeguard token mona.monitor')).toMatch(/^ey[\w-]+\.[\w-]+\.[\w-]+$/);
     await shell.stop();
-    expect(await shell.run('npx return-safeguard reviews replay --all')).toMatch(/^[1-9]\d* reviews replayed, \d+ to the same bytes, 0 not/);
+    expect(await shell.run('npx return-safeguard reviews replay --all')).toMatch(
+      /^[1-9]\d* reviews replayed, \d+ to the same bytes, 0 not/,
+    );
 
     const init = `npx return-safeguard init --no-feeds --url ${await freeAddress()} --authority Ministry --country IT --monitor Ombudsman --smtp-url none`;
     expect(await shell.try(init)).toEqual({ status: 1, output: expect.stringContaining('holds a demonstration') });
@@ -63,7 +68,9 @@ test(
     for (const file of files.filter((name) => name !== '' && existsSync(name))) cpSync(file, join(repository, file));
     await new Shell(repository).run('git init -q && git add -A && git -c user.name=Test -c user.email=test@example.org commit -qm Test');
     const shell = emptyFolder('from-git');
-    await shell.run(documented('npm install git+https://example.org/return-safeguard.git').replace('https://example.org', `file://${root}`));
+    await shell.run(
+      documented('npm install git+https://example.org/return-safeguard.git').replace('https://example.org', `file://${root}`),
+    );
     await expectDemonstration(shell);
   },
   30 * MINUTES,

@@ -15,6 +15,7 @@ export function settingsOf(layout, env = process.env) {
   const fromFile = Object.entries(readSettingsFile(layout)).filter(([name]) => !env[name]);
   const settings = { ...env, ...Object.fromEntries(fromFile) };
   // The services run in another working directory.
-  if (settings.NODE_EXTRA_CA_CERTS) settings.NODE_EXTRA_CA_CERTS = resolve(env.NODE_EXTRA_CA_CERTS ? '.' : layout.root, settings.NODE_EXTRA_CA_CERTS);
+  if (settings.NODE_EXTRA_CA_CERTS)
+    settings.NODE_EXTRA_CA_CERTS = resolve(env.NODE_EXTRA_CA_CERTS ? '.' : layout.root, settings.NODE_EXTRA_CA_CERTS);
   return settings;
 }

@@ -10,7 +10,12 @@ afterAll(() => rmSync(layout.root, { recursive: true }));
 
 test.each(['utf8', 'utf16le'] as const)('a settings file in %s with a BOM and CRLF is read, and the environment wins', (encoding) => {
   writeFileSync(layout.settingsFile, '\uFEFFA=1\r\n# B=0\r\nB=\'{"é":"#"}\'\r\nC=3\r\nNODE_EXTRA_CA_CERTS=ca.pem\r\n', encoding);
-  expect(settingsOf(layout, { A: '', C: 'shell' })).toEqual({ A: '1', B: '{"é":"#"}', C: 'shell', NODE_EXTRA_CA_CERTS: join(layout.root, 'ca.pem') });
+  expect(settingsOf(layout, { A: '', C: 'shell' })).toEqual({
+    A: '1',
+    B: '{"é":"#"}',
+    C: 'shell',
+    NODE_EXTRA_CA_CERTS: join(layout.root, 'ca.pem'),
+  });
 });
 
 test('the data folder is never inside node_modules', () => {

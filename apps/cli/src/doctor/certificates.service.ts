@@ -41,7 +41,8 @@ async function checkAddress(setting: string, url: URL, now: Date): Promise<Findi
 /** Node only warns about an unusable file, and then trusts nothing extra. */
 function checkAuthority(file: string): Finding {
   try {
-    return ok(`${new X509Certificate(readFileSync(file, 'utf8')).subject.replaceAll('\n', ', ')} is trusted through NODE_EXTRA_CA_CERTS.`);
+    void new X509Certificate(readFileSync(file, 'utf8'));
+    return ok(`The authorities in ${file} are trusted.`);
   } catch {
     return failed(`${file} cannot be read as a certificate.`, 'Name a readable PEM file in NODE_EXTRA_CA_CERTS.');
   }

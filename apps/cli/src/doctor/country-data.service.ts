@@ -4,10 +4,10 @@ import type { Check, Finding } from './finding.js';
 
 /** The checks without which no return is approved, and how long each counts. A test compares the months with the rulebook. */
 export const REGULAR_CHECKS = [
-  { indicator: 'conflicts-looked-up', name: 'conflicts', months: 2 },
-  { indicator: 'disasters-looked-up', name: 'disasters', months: 2 },
-  { indicator: 'advisories-looked-up', name: 'positions on returns', months: 3 },
-  { indicator: 'suspensions-looked-up', name: 'suspension orders', months: 3 },
+  { indicator: 'conflicts-looked-up', months: 2 },
+  { indicator: 'disasters-looked-up', months: 2 },
+  { indicator: 'advisories-looked-up', months: 3 },
+  { indicator: 'suspensions-looked-up', months: 3 },
 ] as const;
 
 interface FeedRow {
@@ -19,11 +19,16 @@ interface FeedRow {
 async function checkFeeds(url: string, setting: string): Promise<readonly Finding[]> {
   if (setting === 'false') return [skipped('Feeds are off, so analysts upload disaster lists themselves.')];
   const named = setting.split(',').map((name) => name.trim());
-  const all = await queryOnce<FeedRow>(url, 'SELECT source, failure, failure_detail AS detail FROM feed_state WHERE attempted_at IS NOT NULL ORDER BY source');
+  const all = await queryOnce<FeedRow>(
+    url,
+    'SELECT source, failure, failure_detail AS detail FROM feed_state WHERE attempted_at IS NOT NULL ORDER BY source',
+  );
   const feeds = all.filter(({ source }) => setting === 'true' || named.includes(source));
   if (feeds.length === 0) return [failed('No feed has been fetched yet.', 'Start Return Safeguard, and check again in five minutes.')];
   const fix = 'Allow outgoing HTTPS or set HTTPS_PROXY; ReliefWeb also needs COUNTRY_RISK_FEED_TOKENS (docs/operations/country-feeds.md).';
-  const failures = feeds.flatMap(({ source, failure, detail }) => (failure === null ? [] : [failed(`Feed ${source}: ${detail ?? failure}`, fix)]));
+  const failures = feeds.flatMap(({ source, failure, detail }) =>
+    failure === null ? [] : [failed(`Feed ${source}: ${detail ?? failure}`, fix)],
+  );
   return orOk(failures, `Fetched without errors: ${feeds.map(({ source }) => source).join(', ')}.`);
 }
 
@@ -43,7 +48,7 @@ export const checkCountryData: Check = async ({ settings, servers, now }) => {
   if (checked === 0)
     failures.push(
       failed(
-        `No destination has current checks of ${REGULAR_CHECKS.map(({ name }) => name).join(', ')}, so no return can be approved.`,
+        'No destination has current checks for crises, positions on returns and suspension orders, so no return can be approved.',
         'Ask an analyst to record them on the Readiness screen.',
       ),
     );

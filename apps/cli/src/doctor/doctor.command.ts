@@ -30,7 +30,9 @@ async function doctor(options: { token?: string }): Promise<void> {
         console.log(`${' '.repeat(TOPIC_WIDTH + 10)}Fix: ${finding.fix}`);
       }
   });
-  console.log(failures === 0 ? '\nNo problems found.' : `\nProblems: ${String(failures)}. Settings are in ${installation.layout.settingsFile}.`);
+  console.log(
+    failures === 0 ? '\nNo problems found.' : `\nProblems: ${String(failures)}. Settings are in ${installation.layout.settingsFile}.`,
+  );
   process.exitCode = failures === 0 ? 0 : 1;
 }
 

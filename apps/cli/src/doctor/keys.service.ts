@@ -42,7 +42,8 @@ export const checkWrappingKey: Check = async ({ layout, settings, servers }) => 
     await checkPersonKey({ DATABASE_URL: await servers.databaseUrl(), INTAKE_PERSON_KEY_FILE: layout.personKeyFile });
     return [ok('The wrapping key belongs to the key store.')];
   }
-  const fix = 'Check INTAKE_TRANSIT_URL, INTAKE_TRANSIT_KEY and INTAKE_TRANSIT_TOKEN_FILE, and the token’s policy (docs/operations/keys.md).';
+  const fix =
+    'Check INTAKE_TRANSIT_URL, INTAKE_TRANSIT_KEY and INTAKE_TRANSIT_TOKEN_FILE, and the token’s policy (docs/operations/keys.md).';
   if (!key || !tokenFile) return [failed('The transit settings are incomplete.', fix)];
   try {
     const { status } = await fetch(`${url.replace(/\/$/, '')}/keys/${key}`, {

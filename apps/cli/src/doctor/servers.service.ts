@@ -40,7 +40,9 @@ export const checkBroker: Check = async ({ servers }) => {
   const failures: Finding[] = [];
   if (!isLoopback(url) && url.protocol !== 'amqps:') failures.push(failed('The connection is not encrypted.', 'Use amqps:// in AMQP_URL.'));
   if (!isDeclared)
-    failures.push(failed('The queues do not exist.', 'Start Return Safeguard. If the broker lost its data, see docs/operations/incidents.md.'));
+    failures.push(
+      failed('The queues do not exist.', 'Start Return Safeguard. If the broker lost its data, see docs/operations/incidents.md.'),
+    );
   return orOk(failures, `RabbitMQ ${version} at ${url.host} is set up.`);
 };
 

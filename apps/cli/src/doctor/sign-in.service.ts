@@ -54,15 +54,23 @@ async function checkToken(issuers: readonly OidcIssuer[], token: string): Promis
 export const checkSignIn: Check = async ({ settings, servers, token }) => {
   const { OIDC_ISSUERS: text, ISSUER_URL: own } = settings;
   if (!text)
-    return [failed('OIDC_ISSUERS is not set: in a demonstration, anybody can sign in as anybody.', 'For real cases, run "return-safeguard init".')];
+    return [
+      failed(
+        'OIDC_ISSUERS is not set: in a demonstration, anybody can sign in as anybody.',
+        'For real cases, run "return-safeguard init".',
+      ),
+    ];
   const issuers = oidcIssuers(text);
   const findings = await Promise.all(
     issuers.map(async (each) => (each.issuer === own && !servers.running ? skipped(`${own} is stopped.`) : checkIssuer(each))),
   );
   if (!issuers.some(({ issuer }) => issuer === own))
-    findings.push(failed('Invited users cannot sign in.', 'Set ISSUER_URL and add it to OIDC_ISSUERS (docs/operations/external-users.md).'));
+    findings.push(
+      failed('Invited users cannot sign in.', 'Set ISSUER_URL and add it to OIDC_ISSUERS (docs/operations/external-users.md).'),
+    );
   if (token !== undefined) findings.push(await checkToken(issuers, token));
-  else if (issuers.some(({ issuer }) => issuer !== own)) findings.push(skipped('To check the claims of your provider, add --token <file>.'));
+  else if (issuers.some(({ issuer }) => issuer !== own))
+    findings.push(skipped('To check the claims of your provider, add --token <file>.'));
   return findings;
 };
 

@@ -20,7 +20,8 @@ function printNextSteps(installation: Installation, link: string): void {
   ];
   console.log(`\nReturn Safeguard is set up. Its settings are in ${layout.settingsFile}.\n`);
   for (const [index, text] of steps.entries()) console.log(`  ${String(index + 1)}. ${text}`);
-  if (!settings['NOTIFICATION_SMTP_URL']) console.log(`\nThere is no mail server, so invitations and alerts are only saved in ${layout.mail}.`);
+  if (!settings['NOTIFICATION_SMTP_URL'])
+    console.log(`\nThere is no mail server, so invitations and alerts are only saved in ${layout.mail}.`);
 }
 
 async function init({ replaceDemo = false, ...flags }: Partial<Answers> & { replaceDemo?: boolean }): Promise<void> {
@@ -38,7 +39,9 @@ async function init({ replaceDemo = false, ...flags }: Partial<Answers> & { repl
 async function inviteOperator(): Promise<void> {
   const installation = findInstallation();
   console.log(await withServers(installation, (servers) => createOperatorLink(installation, servers)));
-  console.error(`This link creates an operator’s account. ${lifetimeOf(installation)} Earlier unused links from this server no longer work.`);
+  console.error(
+    `This link creates an operator’s account. ${lifetimeOf(installation)} Earlier unused links from this server no longer work.`,
+  );
 }
 
 export function addInitCommands(program: Command): void {
@@ -57,8 +60,5 @@ export function addInitCommands(program: Command): void {
     .option('--no-feeds', 'do not download country feeds')
     .option('--replace-demo', 'delete the demonstration in the data folder')
     .action(init);
-  program
-    .command('invite-operator')
-    .description('print a one-time link that creates an operator’s account')
-    .action(inviteOperator);
+  program.command('invite-operator').description('print a one-time link that creates an operator’s account').action(inviteOperator);
 }

@@ -43,7 +43,9 @@ async function refuseUsedServers({ databaseUrl, amqpUrl }: Answers): Promise<voi
     const sql = 'SELECT datname FROM pg_database WHERE datname = ANY ($1)';
     const [found] = await queryOnce<{ datname: string }>(databaseUrl, sql, [names]).catch(unreachable('--database-url'));
     if (found !== undefined)
-      throw new Error(`The database server already has ${found.datname}, from a demonstration or another installation. Use another server.`);
+      throw new Error(
+        `The database server already has ${found.datname}, from a demonstration or another installation. Use another server.`,
+      );
   }
   if (amqpUrl !== undefined && (await inspectBroker(amqpUrl).catch(unreachable('--amqp-url'))).isDeclared)
     throw new Error('The virtual host in --amqp-url was used by a demonstration or another installation. Create a new one.');
@@ -56,7 +58,8 @@ export async function initialise({ layout, settings: shell }: Installation, answ
   await refuseUsedServers(answers);
   makeDataFolder(layout);
   return withServers(installation, async (servers) => {
-    if (servers.running) throw new Error(`Return Safeguard is running in ${layout.root} (process ${String(servers.running.pid)}). Stop it first.`);
+    if (servers.running)
+      throw new Error(`Return Safeguard is running in ${layout.root} (process ${String(servers.running.pid)}). Stop it first.`);
     // Again, now under the lock: the questions may have taken a while.
     refuseUsedFolder(installation, replaceDemo);
     if (isInstalled(installation)) {

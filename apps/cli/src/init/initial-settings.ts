@@ -27,7 +27,10 @@ function addresses({ url, issuerUrl }: Answers): Section[] {
   const proxy = isDirect ? undefined : '127.0.0.1';
   const signIn = { id: 'invited', label: 'Return Safeguard account', clientId: 'safeguard-gateway' };
   return [
-    ['Never change these two: accounts, passkeys and audit logs depend on them.', { ISSUER_URL: issuer.origin, AUDIT_ORIGIN: `${gateway.host}/api/audit` }],
+    [
+      'Never change these two: accounts, passkeys and audit logs depend on them.',
+      { ISSUER_URL: issuer.origin, AUDIT_ORIGIN: `${gateway.host}/api/audit` },
+    ],
     [
       'The address that users open, and the ports on 127.0.0.1 behind it and behind ISSUER_URL.',
       {
@@ -38,7 +41,10 @@ function addresses({ url, issuerUrl }: Answers): Section[] {
         ISSUER_TRUSTED_PROXIES: proxy,
       },
     ],
-    ['Trusted identity providers. The first is the built-in one.', { OIDC_ISSUERS: json([{ issuer: issuer.origin, audience: 'safeguard', signIn }]) }],
+    [
+      'Trusted identity providers. The first is the built-in one.',
+      { OIDC_ISSUERS: json([{ issuer: issuer.origin, audience: 'safeguard', signIn }]) },
+    ],
   ];
 }
 
@@ -73,9 +79,18 @@ function sectionsOf(answers: Answers): Section[] {
         NOTIFICATION_MAIL_FROM: answers.mailFrom ?? `safeguard@${hostname.includes('.') ? hostname : `${hostname}.localdomain`}`,
       },
     ],
-    ['An approval that rests on unverified evidence needs a senior officer’s signature.', { INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: 'true' }],
-    ['Scheduled downloads of disasters, travel advice and annual figures. ReliefWeb also needs COUNTRY_RISK_FEED_TOKENS.', { COUNTRY_RISK_FEEDS: String(answers.feeds) }],
-    ['Your own servers. Where empty, the bundled server is used.', { DATABASE_URL: answers.databaseUrl ?? '', AMQP_URL: answers.amqpUrl ?? '' }],
+    [
+      'An approval that rests on unverified evidence needs a senior officer’s signature.',
+      { INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: 'true' },
+    ],
+    [
+      'Scheduled downloads of disasters, travel advice and annual figures. ReliefWeb also needs COUNTRY_RISK_FEED_TOKENS.',
+      { COUNTRY_RISK_FEEDS: String(answers.feeds) },
+    ],
+    [
+      'Your own servers. Where empty, the bundled server is used.',
+      { DATABASE_URL: answers.databaseUrl ?? '', AMQP_URL: answers.amqpUrl ?? '' },
+    ],
   ];
 }
 

@@ -44,7 +44,8 @@ export async function collectAnswers(flags: Partial<Answers>, { input, output }:
       while (answers[name] === undefined) {
         prompt.prompt();
         const line = await lines.next();
-        if (line.done === true) throw new Error(`Nothing was set up. Answer the questions, or add ${open.slice(open.indexOf(name)).map(flagOf).join(', ')}.`);
+        if (line.done === true)
+          throw new Error(`Nothing was set up. Answer the questions, or add ${open.slice(open.indexOf(name)).map(flagOf).join(', ')}.`);
         try {
           answers[name] = READERS[name](line.value.trim());
         } catch (error) {

@@ -12,7 +12,9 @@ const INCOMPLETE = 2;
 async function ownKeys({ layout, settings }: Installation, service: string): Promise<string[]> {
   const { AuditLogConfig, encodeVerifierKey, readLogKeys } = await import('@safeguard/audit');
   const origin = settings['AUDIT_ORIGIN'] || new AuditLogConfig().AUDIT_ORIGIN;
-  return readLogKeys(auditKeyFile(layout.secrets, service), `${origin}/${service}`).verifiers.map((key) => `--key=${encodeVerifierKey(key)}`);
+  return readLogKeys(auditKeyFile(layout.secrets, service), `${origin}/${service}`).verifiers.map(
+    (key) => `--key=${encodeVerifierKey(key)}`,
+  );
 }
 
 function auditLocally(services: readonly string[], args: readonly string[], needsKeys: boolean): Promise<number> {
@@ -39,7 +41,9 @@ export async function audit(args: readonly string[]): Promise<number> {
   const [command = ''] = args;
   if (!['verify', 'checkpoint', 'export'].includes(command) || ['url', 'database', 'folder'].some((name) => name in values))
     return runProgram(AUDIT_PROGRAM, args);
-  const own = tokens.flatMap((token) => (token.kind === 'option' && token.name === 'service' ? [token.index, token.index + (token.inlineValue === true ? 0 : 1)] : []));
+  const own = tokens.flatMap((token) =>
+    token.kind === 'option' && token.name === 'service' ? [token.index, token.index + (token.inlineValue === true ? 0 : 1)] : [],
+  );
   const rest = args.filter((_, index) => !own.includes(index));
   // Keys and checkpoints belong to one log.
   const isForAll = command === 'verify' && args.length === 1;

@@ -166,10 +166,7 @@ export class Invitations {
   }
 
   /** Those into the caller's organisation and those it sent; an operator's are all. Who was looked at is on record, and what for. */
-  async list(
-    caller: Caller,
-    { limit = PAGE, cursor }: { limit?: number; cursor?: string },
-  ): Promise<InvitationPageDto> {
+  async list(caller: Caller, { limit = PAGE, cursor }: { limit?: number; cursor?: string }): Promise<InvitationPageDto> {
     const before = decodeId(cursor);
     const of = caller.roles.includes('operator') ? null : caller.organisation;
     const rows = await this.transactions.run(caller, async (tx) => {

@@ -40,7 +40,8 @@ export type InvitationRefusal =
 type StaffRoles = ReadonlyMap<string, readonly Role[]>;
 
 function staffRefusal(inviter: Inviter, { roles, organisation, caseRef }: Wanted, staff: StaffRoles): InvitationRefusal | null {
-  if (!inviter.roles.includes('operator') || !roles.every((role) => staff.get(organisation)?.includes(role))) return 'role-not-yours-to-give';
+  if (!inviter.roles.includes('operator') || !roles.every((role) => staff.get(organisation)?.includes(role)))
+    return 'role-not-yours-to-give';
   if (roles.length > 1) return 'one-role-for-staff';
   return caseRef === undefined ? null : 'case-not-expected';
 }

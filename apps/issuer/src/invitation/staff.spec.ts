@@ -8,7 +8,12 @@ import { sealOf } from '../issuer.config.js';
 import { OperatorLinks } from './operator-link.service.js';
 import { staffRoles } from './staff.config.js';
 
-const STAFF = { office: ['operator', 'analyst'], ministry: ['officer', 'senior-officer'], ombudsman: ['monitor'], 'authority-south': ['officer'] };
+const STAFF = {
+  office: ['operator', 'analyst'],
+  ministry: ['officer', 'senior-officer'],
+  ombudsman: ['monitor'],
+  'authority-south': ['officer'],
+};
 
 test.each([
   ['[]', 'must be a JSON object'],
@@ -94,7 +99,9 @@ describe('staff with built-in accounts', () => {
   });
 
   test('deactivating the second operator does not let the first appoint alone again', async () => {
-    const [{ account_id: id }] = await world.rows("SELECT account_id FROM invitation WHERE roles = '{operator}' AND invited_by <> 'system' AND accepted_at IS NOT NULL");
+    const [{ account_id: id }] = await world.rows(
+      "SELECT account_id FROM invitation WHERE roles = '{operator}' AND invited_by <> 'system' AND accepted_at IS NOT NULL",
+    );
     expect(await call(first, `accounts/${id}/end`, {})).toMatchObject({ status: 200 });
     expect((await invite(first, 'office', 'operator')).answer).toMatchObject({ state: 'waiting' });
   });

@@ -88,6 +88,8 @@ async function verify(source: LogSource): Promise<number> {
     process.stderr.write(`${name} cosigned none of the checkpoints read: give its own as --kept, and leave out --witness\n`);
   process.stdout.write(`${String(kept.length)} kept checkpoints and ${String(cosignatures)} cosignatures checked\n`);
   process.stdout.write(`${String(size)} entries and ${String(checkpoints)} checkpoints read, ${String(findings)} findings\n`);
+  if (checkpoints === 0)
+    process.stderr.write('The log has no checkpoint: either its service has recorded nothing yet, or it was emptied.\n');
   if (findings > 0 || checkpoints === 0) return 1;
   // No finding: --url and --folder show only the newest checkpoint, which a witness may not have been sent yet.
   return silent.length > 0 ? 2 : 0;
