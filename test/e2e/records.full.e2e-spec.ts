@@ -70,6 +70,9 @@ test('records of a register go in, are reviewed, asked for, and refused or appro
     );
     expect({ status: completed.status, body: completed.body }).toMatchObject({ status: 200 });
     await inState(mesh, caseRef, 'awaiting-support');
+    // The review can finish before the partner's request is amended, and the first request can then no longer be confirmed.
+    const amended = 'SELECT FROM support_request WHERE case_ref = $1 AND revision = 2';
+    await until(async () => (await mesh.rows('reintegration-partner', amended, [caseRef])).length > 0);
     await confirmed(mesh, caseRef);
     await inState(mesh, caseRef, 'ready-for-decision');
   }
