@@ -50,7 +50,7 @@ const serviceNamed = (name: string): ComposeService => {
 
 /** Read by libraries and by Node, not by a service's own configuration class. */
 const OF_THE_PROCESS = [
-  ...['DATABASE_POOL_SIZE', 'HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY', 'no_proxy', 'NODE_EXTRA_CA_CERTS'],
+  ...['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY', 'no_proxy', 'NODE_EXTRA_CA_CERTS'],
   ...['ENDPOINT', 'TRACES_ENDPOINT', 'HEADERS'].map((name) => `OTEL_EXPORTER_OTLP_${name}`),
   ...['OTEL_TRACES_SAMPLER', 'OTEL_TRACES_SAMPLER_ARG'],
 ];
@@ -187,7 +187,7 @@ describe('docker-compose.yml', () => {
     });
     const classes = Object.values((await import(`../../apps/${name}/src/${name}.config.js`)) as Record<string, () => void>);
     const rules = classes.flatMap((each) => getMetadataStorage().getTargetValidationMetadatas(each, '', true, false));
-    const known = [...new Set(['PORT', 'LOG_LEVEL', ...rules.map(({ propertyName }) => propertyName)])].toSorted();
+    const known = [...new Set(['PORT', 'LOG_LEVEL', 'DATABASE_POOL_SIZE', ...rules.map(({ propertyName }) => propertyName)])].toSorted();
     const passedOn = Object.keys(operatorsSettings(name, Object.fromEntries(known.map((key) => [key, 'set']))));
     const { HOST: _fromImage, ...own } = local;
     // One that is dropped on the way is dropped in silence: the law of a State, the proxy in front, a witness.

@@ -1,32 +1,21 @@
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
 import { startTracing } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { baselineCase, inState } from './cases.js';
 import { Mesh } from './mesh.js';
+import { startCollector } from './trace-collector.js';
 
 const CANARY = 'zqxjkvbwyp';
 const TRACE = '4bf92f3577b34da6a3ce929d0e0e4736';
 const CALLER = '00f067aa0ba902b7';
 
-const exports: string[] = [];
-const collector = createServer((request, response) => {
-  void text(request).then((body) => {
-    if (request.url === '/v1/traces') exports.push(body);
-    response.writeHead(200, { 'content-type': 'application/json' }).end('{}');
-  });
-});
-const spans = () =>
-  exports.flatMap((body) => JSON.parse(body).resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)));
-
+const collector = await startCollector();
+const { exports, spans } = collector;
 let mesh: Mesh;
 let caseRef: string;
 
 beforeAll(async () => {
-  await new Promise<void>((resolve) => collector.listen(0, '127.0.0.1', resolve));
   mesh = await Mesh.start();
-  process.env['OTEL_EXPORTER_OTLP_ENDPOINT'] = `http://127.0.0.1:${String((collector.address() as AddressInfo).port)}`;
+  process.env['OTEL_EXPORTER_OTLP_ENDPOINT'] = collector.url;
   process.env['OTEL_BSP_SCHEDULE_DELAY'] = '50';
   const stopTracing = await startTracing('all-services');
   try {
@@ -48,7 +37,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await mesh.stop();
-  collector.closeAllConnections();
   collector.close();
 });
 

@@ -78,7 +78,7 @@ export const AUDIENCE = 'safeguard';
 export const DEMO_SIGN_IN = { id: 'demonstration', label: 'Demonstration', clientId: 'safeguard-gateway' };
 
 const prefixed = (prefix, names) => names.split(' ').map((name) => `${prefix}_${name}`);
-const OF_EVERY_SERVICE = ['LOG_LEVEL', ...prefixed('AUDIT', 'ORIGIN LOST_KEYS WITNESSES SEND_TO EVERY_MS')];
+const OF_EVERY_SERVICE = ['LOG_LEVEL', 'DATABASE_POOL_SIZE', ...prefixed('AUDIT', 'ORIGIN LOST_KEYS WITNESSES SEND_TO EVERY_MS')];
 
 /** What an operator decides and nothing here does: it reaches the service from the shell, or from `.env` under Compose. */
 const OPERATORS_SETTINGS = {
