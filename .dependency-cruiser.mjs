@@ -6,7 +6,7 @@ const ROLES =
 
 /** Top-level folders of an application, lowest first. */
 const LAYERS = {
-  console: ['shared', 'countries', 'cases', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
+  console: ['shared', 'countries', 'cases', 'referrals', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
   intake: ['vault', 'person', 'referral', 'case', 'registration', 'documents', 'decision', 'travel', 'casework', 'oversight', 'privacy'],
   'reintegration-partner': ['catalogue', 'matching', 'support', 'directory', 'links', 'maintenance'],
 };

@@ -89,6 +89,8 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'GET /api/referral-links/{token}': ['referral.read'],
   'POST /api/referral-links/{token}': ['referral.read', 'referral.decide'],
   'GET /api/referrals/{referralId}': ['referral.read'],
+  'GET /api/referrals/{referralId}/invitations': ['referral.read'],
+  'GET /api/referrals/{referralId}/decisions/{recordId}/letter': ['referral.read'],
   'GET /api/referrals/{referralId}/accesses': ['referral.read-access'],
   'GET /api/referrals/{referralId}/export': ['referral.export'],
   'GET /api/referrals/{referralId}/export/page': ['referral.export'],

@@ -14,6 +14,10 @@ import { PARTNER, PLACES } from './partners/partner/area.js';
 import { PEOPLE } from './admin/people/area.js';
 import { PROTECTION } from './compliance/protection/area.js';
 import { RECORD } from './compliance/record/area.js';
+import { REFERRAL_REFERENCE } from './referrals/referral-mechanism/area.js';
+import { REFERRAL_PRIVACY } from './referrals/referral-privacy/area.js';
+import { REFERRALS } from './referrals/referral-queue/area.js';
+import { REFER_FROM_RETURN, SENT_REFERRALS } from './referrals/sent-referrals/area.js';
 import { SAMPLES } from './cases/samples/area.js';
 import { STATISTICS } from './compliance/statistics/area.js';
 import { SUSPENSIONS } from './compliance/suspensions/area.js';
@@ -28,12 +32,17 @@ export const AREAS: readonly Area[] = [
   LETTER,
   REPORT,
   MATCHES,
+  REFERRALS,
+  SENT_REFERRALS,
+  REFER_FROM_RETURN,
+  REFERRAL_REFERENCE,
   PARTNER,
   PLACES,
   OPERATOR,
   DIRECTORY,
   PEOPLE,
   PROTECTION,
+  REFERRAL_PRIVACY,
   SAMPLES,
   SUSPENSIONS,
   FUNDING,

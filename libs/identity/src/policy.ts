@@ -196,7 +196,7 @@ export const POLICY = {
   'subscriber.remove': { who: LEADS, human: true, fresh: true },
   'calendar.arrange': { who: LEADS },
   // issuer: people without a directory of their own
-  'account.invite': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' }, human: true, fresh: true },
+  'account.invite': { who: { ...AUTHORITY, identifier: 'own', operator: 'any', 'partner-coordinator': 'own' }, human: true, fresh: true },
   'account.read': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' } },
   'account.end': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' }, human: true },
   // every service, and who runs it

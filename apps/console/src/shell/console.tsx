@@ -10,6 +10,7 @@ import type { ScreenOf } from './prefetch.js';
 import type { Area, ScreenAt } from '../shared/app/area.js';
 import { Boundary } from './error-boundary.js';
 import { NotFound } from '../shared/app/not-found.js';
+import { useHasMechanism } from '../shared/app/mechanisms.js';
 import { useMe } from '../shared/app/person.js';
 import { Shell } from './shell.js';
 import { SignInPopup } from './sign-in-popup.js';
@@ -66,9 +67,10 @@ export function Console() {
   const screens = areas.flatMap((area) => area.screens);
   const home = homeOf(areas, roles);
   useReady(areas.find((area) => area.screens[0]?.path === home));
+  const hasMechanism = useHasMechanism(areas.some(({ needsMechanism }) => needsMechanism));
   if (path === '/signed-in') return <SignInPopup />;
   return (
-    <Shell areas={areas} isLive={isLive}>
+    <Shell areas={hasMechanism ? areas : areas.filter(({ needsMechanism }) => needsMechanism !== true)} isLive={isLive}>
       <Boundary key={path}>
         <Suspense fallback={<Loading />}>
           <Switch>

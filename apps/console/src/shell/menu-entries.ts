@@ -10,6 +10,7 @@ import {
   Eye,
   FileSearch,
   Globe,
+  HeartHandshake,
   Inbox,
   LayoutDashboard,
   List,
@@ -18,6 +19,7 @@ import {
   OctagonPause,
   Plus,
   ScrollText,
+  Send,
   Server,
   Trash2,
   TriangleAlert,
@@ -40,6 +42,12 @@ const GROUPS = {
     'dashboard/menu': LayoutDashboard,
     'officer/menu.register': Plus,
     'imports/menu': Upload,
+  },
+  referrals: {
+    'referral-queue/menu': HeartHandshake,
+    'sent-referrals/menu': Send,
+    'sent-referrals/menu.new': Plus,
+    'referral-privacy/menu': FileSearch,
   },
   oversight: {
     'protection/menu.retention': Trash2,

@@ -48,6 +48,7 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/erasures', to: 'intake' },
   { path: '/api/identity-accesses', to: 'intake' },
   { path: '/api/referrals', to: 'intake' },
+  { path: '/api/referral-languages', to: 'intake' },
   { path: '/api/referral-drafts', to: 'intake' },
   { path: '/api/referral-receipts', to: 'intake' },
   { path: '/api/referral-matches', to: 'intake' },

@@ -54,6 +54,7 @@ export class SessionController {
     const caller = await this.tokens.verify(await this.renewal.accessTokenOf(session));
     const { idle, absolute } = this.sessions.secondsLeft(session);
     return {
+      userId: caller.userId,
       name: caller.name,
       organisation: caller.organisation,
       organisationNames: this.organisationNames,

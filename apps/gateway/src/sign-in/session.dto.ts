@@ -4,6 +4,8 @@ import type { Role } from '@safeguard/contracts';
 
 /** Who is signed in with a session, and for how long. */
 export class SignedInDto {
+  /** `issuer|subject`, by which others give this account access to a file. */
+  @ApiProperty() userId!: string;
   @ApiProperty() name!: string;
   @ApiProperty() organisation!: string;
   /** What people call organisations, by their ids; others are called by these. */

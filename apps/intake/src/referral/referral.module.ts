@@ -26,6 +26,9 @@ import { loadInstallation } from './mechanism/installation.loader.js';
 import type { Installation } from './mechanism/installation.loader.js';
 import { MechanismController } from './mechanism/mechanism.controller.js';
 import { INSTALLATION, Mechanisms } from './mechanism/mechanisms.service.js';
+import { PrintoutsController } from './printouts/printouts.controller.js';
+import { Printouts, TRANSLATIONS } from './printouts/printouts.service.js';
+import { loadTranslations } from './printouts/translations.loader.js';
 import { ReferralReadingController } from './queue/referral-reading.controller.js';
 import { ReferralReader } from './queue/referral-reading.service.js';
 import { ReferralWelfareController } from './welfare/welfare.controller.js';
@@ -40,6 +43,7 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     JusticeController,
     AnswerPageController,
     MechanismController,
+    PrintoutsController,
     ReferralAccessController,
     ReferralFormController,
     ReferralIdentificationController,
@@ -49,12 +53,14 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
   ],
   providers: [
     { provide: INSTALLATION, inject: [IntakeConfig], useFactory: installationOf },
+    { provide: TRANSLATIONS, inject: [IntakeConfig], useFactory: (config: IntakeConfig) => loadTranslations(config.INTAKE_REFERRAL_FOLDER) },
     AnswerLinks,
     ClaimService,
     JusticeService,
     JusticeViewService,
     AnswerPages,
     Mechanisms,
+    Printouts,
     ReferralBackground,
     ReferralChallenges,
     ReferralDecisions,

@@ -12,7 +12,9 @@ export interface OnBehalfOf {
 }
 
 export interface CaseAccess {
-  readonly caseRef: string;
+  /** Of a return, or of a referral. */
+  readonly id: string;
+  readonly isReferral: boolean;
   readonly userId: string;
   readonly role: Role;
 }
@@ -20,7 +22,7 @@ export interface CaseAccess {
 /** What is read of intake's answers. */
 interface Said {
   readonly isElsewhere?: unknown;
-  readonly items?: readonly Omit<CaseAccess, 'caseRef'>[];
+  readonly items?: readonly Pick<CaseAccess, 'userId' | 'role'>[];
   readonly fullRoles?: readonly string[];
   readonly isDraft?: boolean;
 }
@@ -33,8 +35,9 @@ export class CaseAccessClient {
   constructor(private readonly config: IssuerConfig) {}
 
   /** Refuses what `grant` would, and changes nothing: a mail that left before a refusal is neither counted nor on record. */
-  async look({ caseRef, userId, role }: CaseAccess, { authorization }: OnBehalfOf): Promise<void> {
-    const { items = [], fullRoles = [], isDraft } = await this.ask(caseRef, 'access', { headers: { authorization } });
+  async look(access: CaseAccess, { authorization }: OnBehalfOf): Promise<void> {
+    const { userId, role } = access;
+    const { items = [], fullRoles = [], isDraft } = await this.ask(access, '', { headers: { authorization } });
     if (isDraft === true) throw new Problem('not-submitted', 409, 'This case is a draft. Submit it first.');
     if (fullRoles.includes(role) && !items.some((each) => each.userId === userId && each.role === role))
       throw new Problem(
@@ -45,7 +48,7 @@ export class CaseAccessClient {
   }
 
   grant(access: CaseAccess, who: OnBehalfOf): Promise<void> {
-    return this.write('access', access, who);
+    return this.write('', access, who);
   }
 
   /**
@@ -53,30 +56,34 @@ export class CaseAccessClient {
    * to end is as good as ended.
    */
   async end(access: CaseAccess, who: OnBehalfOf): Promise<void> {
-    const question = `access/elsewhere?${new URLSearchParams({ userId: access.userId }).toString()}`;
-    const { isElsewhere } = await this.ask(access.caseRef, question, { headers: { authorization: who.authorization } });
+    // Intake refuses an officer here, so that no officer can end the account of a referred person's lawyer.
+    if (access.isReferral) return this.write('/end', access, who);
+    const question = `/elsewhere?${new URLSearchParams({ userId: access.userId }).toString()}`;
+    const { isElsewhere } = await this.ask(access, question, { headers: { authorization: who.authorization } });
     if (isElsewhere !== false)
       throw new Problem('let-in-elsewhere', 409, 'This user has access to another case. That access must end first.');
     try {
-      await this.write('access/end', access, who);
+      await this.write('/end', access, who);
     } catch (error) {
       if (!(error instanceof Problem && error.status === 404)) throw error;
     }
   }
 
   /** Never under a key that the caller knows: intake would answer as it did once before, and do nothing. Both writes bear repeating. */
-  private async write(path: string, { caseRef, userId, role }: CaseAccess, who: OnBehalfOf): Promise<void> {
-    await this.ask(caseRef, path, {
+  private async write(path: string, access: CaseAccess, who: OnBehalfOf): Promise<void> {
+    const { userId, role } = access;
+    await this.ask(access, path, {
       method: 'POST',
       headers: { authorization: who.authorization, 'idempotency-key': randomUUID(), 'content-type': 'application/json' },
       body: JSON.stringify({ userId, role }),
     });
   }
 
-  private async ask(caseRef: string, path: string, request: RequestInit): Promise<Said> {
+  private async ask({ id, isReferral }: CaseAccess, path: string, request: RequestInit): Promise<Said> {
+    const list = isReferral ? `/api/referrals/${id}/invitations` : `/api/returns/${id}/access`;
     let response: Response;
     try {
-      response = await fetch(new URL(`/api/returns/${caseRef}/${path}`, this.config.ISSUER_INTAKE_URL), {
+      response = await fetch(new URL(`${list}${path}`, this.config.ISSUER_INTAKE_URL), {
         ...request,
         redirect: 'error',
         signal: AbortSignal.timeout(TIMEOUT_MS),

@@ -100,6 +100,7 @@ export class Enrolment {
         invitationId: newId(),
         renews: true,
         caseRef: null,
+        referralId: null,
         invitedBy: this.userIdOf(account.accountId),
         invitedPerson: null,
         invitedAt: now,

@@ -25,6 +25,9 @@ export class NewInvitationDto {
   /** The one case that a representative, guardian or counsellor is let into. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
 
+  /** Instead of `caseRef`: the one referral to which an identifier invites them. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() referralId?: string;
+
   /** Suggested to them; they may correct it. Stays with the issuer. */
   @ApiPropertyOptional({ maxLength: 100 }) @IsOptional() @IsString() @Length(1, 100) name?: string;
 

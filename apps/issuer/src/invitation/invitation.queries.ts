@@ -4,7 +4,7 @@ import type { Invitation } from './invitation.js';
 
 export type InvitationRow = Invitation & { readonly sealed: string };
 
-const COLUMNS = `invitation_id AS "invitationId", account_id AS "accountId", renews, organisation, roles, case_ref AS "caseRef", sealed,
+const COLUMNS = `invitation_id AS "invitationId", account_id AS "accountId", renews, organisation, roles, case_ref AS "caseRef", referral_id AS "referralId", sealed,
   invited_by AS "invitedBy", invited_person AS "invitedPerson", invited_organisation AS "invitedOrganisation", invited_at AS "invitedAt", expires_at AS "expiresAt",
   needs_release AS "needsRelease", released_by AS "releasedBy", accepted_at AS "acceptedAt", revoked_at AS "revokedAt"`;
 
@@ -15,8 +15,8 @@ export async function insertInvitation(
 ): Promise<void> {
   await tx.query(
     `INSERT INTO invitation (invitation_id, secret_hash, account_id, renews, organisation, roles, case_ref, sealed, invited_by,
-       invited_organisation, invited_at, expires_at, needs_release, invited_person)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
+       invited_organisation, invited_at, expires_at, needs_release, invited_person, referral_id)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
     [
       row.invitationId,
       secret,
@@ -32,6 +32,7 @@ export async function insertInvitation(
       row.expiresAt,
       row.needsRelease,
       row.invitedPerson,
+      row.referralId,
     ],
   );
 }

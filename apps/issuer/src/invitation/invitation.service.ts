@@ -61,7 +61,7 @@ export class Invitations {
       throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
     }
     const accountId = accountIdOf(caller, idempotencyKey);
-    const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null });
+    const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null, referralId: dto.referralId ?? null });
     if (access !== undefined) await this.cases.look(access, who);
     const inviteOnce = async (tx: Tx): Promise<AccountInvitationDto> => {
       // The same request, repeated: it is answered as before, and nobody is written to twice.
@@ -103,6 +103,7 @@ export class Invitations {
       organisation: dto.organisation,
       roles: dto.roles,
       caseRef: dto.caseRef ?? null,
+      referralId: dto.referralId ?? null,
       invitedBy: caller.userId,
       invitedPerson: caller.person ?? null,
       invitedOrganisation: caller.organisation,
@@ -199,9 +200,10 @@ export class Invitations {
     return new Problem('invitation-over', 409, 'This invitation’s status has changed. Reload it.', { state });
   }
 
-  private accessOf({ accountId, roles, caseRef }: Pick<Invitation, 'accountId' | 'roles' | 'caseRef'>): CaseAccess | undefined {
-    const [role] = roles;
-    return caseRef === null || role === undefined ? undefined : { caseRef, role, userId: this.userIdOf(accountId) };
+  private accessOf({ accountId, roles, caseRef, referralId }: Pick<Invitation, 'accountId' | 'roles' | 'caseRef' | 'referralId'>): CaseAccess | undefined {
+    const [[role], id] = [roles, referralId ?? caseRef];
+    if (id === null || role === undefined) return undefined;
+    return { id, isReferral: referralId !== null, role, userId: this.userIdOf(accountId) };
   }
 
   private userIdOf(accountId: string): string {

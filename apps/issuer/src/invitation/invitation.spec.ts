@@ -11,6 +11,7 @@ import { InvitationMail } from './invitation-mail.client.js';
 const CASE = '0191f3a0-0000-7000-8000-000000000000';
 const EMAIL = 'lea@ngo.example';
 const LAWYER = { roles: ['representative'], organisation: 'legal-aid', caseRef: CASE, email: EMAIL };
+const REFERRAL_LAWYER = { ...LAWYER, caseRef: undefined, referralId: CASE };
 const COLLEAGUE = { roles: ['partner-caseworker'], organisation: 'ngo-harbour', email: EMAIL };
 const OTTO = { sub: 'other.operator', organisation: 'operations', roles: ['operator'] };
 
@@ -54,6 +55,15 @@ describe('an invitation', () => {
     ]);
   });
 
+  test('an identifier invites a lawyer to a referral, and an officer cannot end that account without intake', async () => {
+    const { body } = await world.ask('ida.identifier', 'POST', '/api/invitations', REFERRAL_LAWYER);
+    const access = { userId: body['userId'], role: 'representative' };
+    expect(world.asked).toMatchObject([{ path: `/api/referrals/${CASE}/invitations`, body: access }]);
+    world.intakeAnswers = 404;
+    expect((await world.ask('olga.officer', 'POST', `/api/invitations/${String(body['invitationId'])}/revocation`)).status).toBe(404);
+    expect(world.asked.at(-1)).toMatchObject({ path: `/api/referrals/${CASE}/invitations/end`, body: access });
+  });
+
   test('nobody is written to for a draft or a full role, however many ask for its last place', async () => {
     const before = world.mail.mails.length;
     const invite = async () => (await world.ask('olga.officer', 'POST', '/api/invitations', LAWYER)).body;
@@ -82,6 +92,8 @@ describe('an invitation', () => {
     ['into an authority', 'otto.operator', { ...COLLEAGUE, roles: ['partner-coordinator'], organisation: 'authority-north' }, 403],
     ['into one with a directory', 'olga.officer', { ...LAWYER, organisation: 'authority-south' }, 403],
     ['a lawyer of no case', 'olga.officer', { ...LAWYER, caseRef: null }, 403],
+    ['to a referral by an officer', 'olga.officer', REFERRAL_LAWYER, 403],
+    ['to a return by an identifier', 'ida.identifier', LAWYER, 403],
     ['by a monitor', 'mona.monitor', LAWYER, 403],
     ['with a field that is none', 'carla.coordinator', { ...COLLEAGUE, accountId: 'x' }, 422],
     ['to nobody’s address', 'carla.coordinator', { ...COLLEAGUE, email: undefined }, 422],

@@ -8,6 +8,7 @@ export interface Invitation {
   readonly organisation: string;
   readonly roles: readonly Role[];
   readonly caseRef: string | null;
+  readonly referralId: string | null;
   readonly invitedBy: string;
   /** Mark of the person behind that account, where their issuer gives one. */
   readonly invitedPerson: string | null;

@@ -15,6 +15,7 @@ const MAY_GIVE: Readonly<Record<string, readonly Role[]>> = {
   'partner-coordinator': ['partner-coordinator', 'partner-caseworker'],
   officer: OF_ONE_CASE,
   'senior-officer': OF_ONE_CASE,
+  identifier: OF_ONE_CASE,
 };
 
 export interface Inviter {
@@ -26,6 +27,7 @@ export interface Wanted {
   readonly roles: readonly Role[];
   readonly organisation: string;
   readonly caseRef?: string | undefined;
+  readonly referralId?: string | undefined;
 }
 
 export type InvitationRefusal =
@@ -61,8 +63,10 @@ export function invitationRefusal(
   if (by === undefined) return 'role-not-yours-to-give';
   const isOfOneCase = wanted.roles.some((role) => OF_ONE_CASE.includes(role));
   if (isOfOneCase && wanted.roles.length > 1) return 'one-role-for-a-case';
-  if (isOfOneCase && wanted.caseRef === undefined) return 'case-required';
-  if (!isOfOneCase && wanted.caseRef !== undefined) return 'case-not-expected';
+  // An identifier invites to a referral, and an officer to a return.
+  const [file, otherFile] = by === 'identifier' ? [wanted.referralId, wanted.caseRef] : [wanted.caseRef, wanted.referralId];
+  if (isOfOneCase && file === undefined) return 'case-required';
+  if (otherFile !== undefined || (!isOfOneCase && file !== undefined)) return 'case-not-expected';
   if (closed.has(wanted.organisation) || staff.has(wanted.organisation)) return 'closed-organisation';
   const isOwn = wanted.organisation === inviter.organisation;
   if (by === 'partner-coordinator') return isOwn ? null : 'own-organisation-only';

@@ -1,5 +1,6 @@
 import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
+import { referralNumberOf } from '@safeguard/vocabulary/referral';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
@@ -14,7 +15,7 @@ import type { Tone } from '../../shared/ui/status-badge.js';
 import { AlertDetails } from './alert-details.js';
 import { useAlertTitle } from './alert-title.js';
 import { caseOf } from './alerts-by-case.js';
-import { leadsOf } from './alert-links.js';
+import { isAboutReferral, leadsOf } from './alert-links.js';
 
 export type Alert = components['schemas']['AlertView'];
 
@@ -125,7 +126,7 @@ export function AlertCard({ alerts }: { readonly alerts: readonly [Alert, ...Ale
         {caseRef === null ? (
           <Text size="sm">{t(first.count > 1 ? 'several-cases' : 'no-case')}</Text>
         ) : (
-          <Lead to={leadsOf(first, roles).case}>{t('case', { reference: caseNumberOf(caseRef) })}</Lead>
+          <Lead to={leadsOf(first, roles).case}>{isAboutReferral(first) ? t('referral', { reference: referralNumberOf(caseRef) }) : t('case', { reference: caseNumberOf(caseRef) })}</Lead>
         )}
         {alerts.length > 1 && (
           <Text size="xs" c="dimmed">

@@ -1,3 +1,4 @@
+import { REFERRAL_ALERT_REASON } from '@safeguard/vocabulary/referral';
 import type { components } from '../../shared/api/schema.js';
 import type { Area, Role } from '../../shared/app/area.js';
 import { OFFICER } from '../../cases/officer/area.js';
@@ -8,6 +9,7 @@ import { PROTECTION } from '../../compliance/protection/area.js';
 import { RECORD } from '../../compliance/record/area.js';
 import { ANALYST } from '../../countries/analyst/area.js';
 import { WORLD } from '../../countries/world/area.js';
+import { REFERRALS } from '../../referrals/referral-queue/area.js';
 import { particularsOf } from './alert-text.js';
 
 type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'caseRef' | 'country'>;
@@ -15,7 +17,11 @@ type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'case
 /** Addresses at which somebody acts on an alert. */
 export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record' | 'imports', string>>;
 
-function addressOfCase(caseRef: string, opens: (area: Area) => boolean): string | undefined {
+/** Then its `caseRef` is the id of a referral. */
+export const isAboutReferral = ({ reasons }: Pick<Alert, 'reasons'>): boolean => reasons.includes(REFERRAL_ALERT_REASON);
+
+function addressOfCase(alert: Alert, caseRef: string, opens: (area: Area) => boolean): string | undefined {
+  if (isAboutReferral(alert)) return opens(REFERRALS) ? `/referrals/${caseRef}` : undefined;
   if (opens(OFFICER) || opens(OVERSIGHT)) return `/returns/${caseRef}`;
   if (opens(PARTNER)) return `/requests?case=${caseRef}`;
   return opens(PROTECTION) ? `/one-person?case=${caseRef}` : undefined;
@@ -25,7 +31,7 @@ function addressOfCase(caseRef: string, opens: (area: Area) => boolean): string 
 export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
   const { code, caseRef, country } = alert;
   const opens = (area: Area): boolean => area.roles.some((role) => roles.includes(role));
-  const ofCase = caseRef === null ? undefined : addressOfCase(caseRef, opens);
+  const ofCase = caseRef === null ? undefined : addressOfCase(alert, caseRef, opens);
   // A review that does not match names no service: reviews are those of country-risk.
   const service = particularsOf(alert)[0]?.what ?? 'country-risk';
   return {

@@ -15,19 +15,19 @@ const ROLES = ['representative', 'guardian', 'counsellor'] as const;
 const EMPTY = { role: 'representative', organisation: '', email: '', language: 'en' };
 
 interface Props {
-  readonly caseRef: string;
+  readonly to: { readonly caseRef: string } | { readonly referralId: string };
   readonly onDone: (wasSent: boolean) => void;
 }
 
 /** Their link is sent to them and shown to nobody, not to whoever invites either. */
-export function GrantAccessForm({ caseRef, onDone }: Props) {
+export function GrantAccessForm({ to, onDone }: Props) {
   const { t } = useTranslation('beside');
   const { whoOf } = useFacts();
-  const [typed, keep, forget] = useKept(`let in ${caseRef}`, EMPTY);
+  const [typed, keep, forget] = useKept(`let in ${Object.values(to).join()}`, EMPTY);
   const invite = api.useMutation('post', '/api/invitations');
   const send = async (): Promise<void> => {
     const { role, ...where } = typed;
-    await invite.mutateAsync({ body: { ...where, roles: [role], caseRef } as Invitation });
+    await invite.mutateAsync({ body: { ...where, roles: [role], ...to } as Invitation });
     forget();
     onDone(true);
   };

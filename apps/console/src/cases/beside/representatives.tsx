@@ -53,7 +53,7 @@ export function Representatives({ caseRef }: { readonly caseRef: string }) {
       {isOpen ? (
         <Suspense fallback={<Loading />}>
           <GrantAccessForm
-            caseRef={caseRef}
+            to={{ caseRef }}
             onDone={(wasSent) => {
               setSent(wasSent);
               setOpen(false);

@@ -15,6 +15,7 @@ import { WhoItIs } from '../oversight/client-file.js';
 import { SupplyDocuments } from '../samples/supply-documents.js';
 import { FindingsSummary } from './findings-summary.js';
 import { OfficerVerdict } from './officer-verdict.js';
+import { ReferralCard } from './referral-card.js';
 
 const Travellers = lazy(() => import('../travellers/travellers.js'));
 const CorrectIdentity = lazy(() => import('../travellers/correct-identity.js'));
@@ -55,6 +56,9 @@ export function Overview({ planned, onHandedOver }: Props) {
       <FindingsSummary planned={planned} />
       <div className="case-cards">
         <Facts planned={planned} />
+      </div>
+      <div className="case-cards">
+        <ReferralCard planned={planned} />
       </div>
       <div className="case-cards">
         <Identity planned={planned} />

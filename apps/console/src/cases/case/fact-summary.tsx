@@ -3,6 +3,7 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { useInWords } from '../../shared/facts/in-words.js';
 import { factsOfPrincipal } from '../travellers/who-travels.js';
 import type { FactName } from './fact-field.js';
+import { FromReferral } from './from-referral.js';
 import type { PlannedReturn } from './planned-return.js';
 
 export function SummaryRow({ name, children }: { readonly name: string; readonly children: ReactNode }) {
@@ -31,6 +32,7 @@ export function FactSummary({ planned, facts, children }: Props) {
       {facts.map((fact) => (
         <SummaryRow key={fact} name={nameOf(fact)}>
           {fact in known ? inWords(fact, known[fact]) || '–' : <em>{inWords(fact, 'unknown')}</em>}
+          {planned.fromReferral?.facts.includes(fact) === true && <FromReferral />}
         </SummaryRow>
       ))}
       {children}

@@ -10,6 +10,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { TextForm } from '../../shared/ui/text-form.js';
+import { FromReferral } from './from-referral.js';
 import { hasEnded } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { SendFile } from './failed-uploads.js';
@@ -78,6 +79,7 @@ export function Records({ planned, records, changeable, issuerOf }: RecordsProps
       {records.map(({ evidenceId, kind, outcome, issuerRole, validFrom, validUntil, document, persons, counts, verified }) => {
         const name = [nameOf(kind), whomOf({ persons })].filter((part) => part !== undefined).join(' · ');
         const [from, until] = [format.day(validFrom), validUntil === null ? t('documents.until-changed') : format.day(validUntil)];
+        const isFromReferral = planned.fromReferral?.evidenceIds.includes(evidenceId) === true;
         return (
           <li key={evidenceId}>
             <span>
@@ -86,8 +88,9 @@ export function Records({ planned, records, changeable, issuerOf }: RecordsProps
               {!counts && ` · ${t('documents.other-plan')}`}
               {document !== null && ` · ${document}`}
               {issuerOf(evidenceId, issuerRole)} {!verified && <StatusBadge tone="waiting">{t('case-page:source.unverified')}</StatusBadge>}
+              {isFromReferral && <FromReferral />}
             </span>
-            {(changeable?.includes(evidenceId) ?? true) && (
+            {!isFromReferral && (changeable?.includes(evidenceId) ?? true) && (
               <>
                 {!hasEnded(planned.state) && <AddFile planned={planned} evidenceId={evidenceId} name={name} />}
                 <TakeBack planned={planned} evidenceId={evidenceId} name={name} />

@@ -1,10 +1,12 @@
-import { Paper, Stack, Text, Title } from '@mantine/core';
+import { Box, Paper, Stack, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma } from '../../shared/ui/format.js';
 import { useTitles } from '../../shared/ui/titles.js';
+import { FromReferral } from '../case/from-referral.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { DocumentFields } from './document-fields.js';
 import { QuestionField } from './question-field.js';
 import type { useSubjects } from './subjects.js';
@@ -14,6 +16,7 @@ import type { Part, Task } from './tasks.js';
 
 interface Props {
   readonly caseRef: string;
+  readonly fromReferral: PlannedReturn['fromReferral'];
   readonly task: Task;
   readonly part: Part;
   readonly entries: Entries;
@@ -25,7 +28,7 @@ interface Props {
 }
 
 /** One document of a task with the findings that it contains. */
-export function PartFields({ caseRef, task, part, entries, reader, error, subjectOf, keep, children }: Props) {
+export function PartFields({ caseRef, fromReferral, task, part, entries, reader, error, subjectOf, keep, children }: Props) {
   const { t } = useTranslation('tasks');
   const { nameOf, whoOf } = useFacts();
   const titleOf = useTitles();
@@ -52,8 +55,17 @@ export function PartFields({ caseRef, task, part, entries, reader, error, subjec
           )}
         </div>
         {questions.filter(reader.isShown).map((question) => (
-          <QuestionField
+          <Box
             key={keyOf(question.id, question.personRef)}
+            component="fieldset"
+            // The referral keeps a risk that it reported. A list can still grow.
+            disabled={question.type === 'choice' && fromReferral?.kept.includes(question.id)}
+            m={0}
+            p={0}
+            bd={0}
+            miw={0}
+          >
+          <QuestionField
             caseRef={caseRef}
             question={question}
             subject={subjectOf(question)}
@@ -62,6 +74,8 @@ export function PartFields({ caseRef, task, part, entries, reader, error, subjec
             valueOf={reader.valueOf}
             answer={(answers) => keep({ ...entries, answers: { ...entries.answers, ...answers } })}
           />
+          {fromReferral?.facts.includes(question.id) === true && <FromReferral />}
+          </Box>
         ))}
         {children}
         {document !== null && (

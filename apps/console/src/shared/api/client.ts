@@ -101,5 +101,5 @@ export const api = createQueries(client);
 export const BY_CURSOR = {
   pageParamName: 'cursor',
   initialPageParam: null,
-  getNextPageParam: (page: { readonly next?: string | null; readonly nextCursor?: string }) => page.next ?? page.nextCursor,
+  getNextPageParam: (page: { readonly next?: string | null; readonly nextCursor?: string | null }) => page.next ?? page.nextCursor,
 };

@@ -28,6 +28,8 @@ function namedBy(queryKey: Query['queryKey']): Named {
   return { ...init?.params?.query, ...init?.params?.path };
 }
 
+const LISTS = /^\/api\/(returns|support-requests|follow-ups|referral-matches)/;
+
 /** A query for which a case is named concerns that case only. */
 function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' | 'state'>): boolean {
   const [, path] = queryKey as [string, string?];
@@ -35,8 +37,11 @@ function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' |
   const named = namedBy(queryKey);
   if (event.alertId !== undefined && path.startsWith('/api/alerts')) return named['id'] === undefined || named['id'] === event.alertId;
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
+  if (path === '/api/referrals') return event.alertId !== undefined && named['names'] !== true;
   if (path === '/api/returns/search') return hasFound(state.data, event.caseRef);
-  return named['caseRef'] === undefined ? /^\/api\/(returns|support-requests|follow-ups)/.test(path) : named['caseRef'] === event.caseRef;
+  // An alert names a referral by its `caseRef`.
+  const subject = named['caseRef'] ?? named['referralId'];
+  return subject === undefined ? LISTS.test(path) : subject === event.caseRef && !path.endsWith('/comparison');
 }
 
 /** Whether the person may be returned, and what stands in the way: fetched before the rest of the page, which would make it wait. */
@@ -56,7 +61,7 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
 const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';
 
 /** Not the names that a consent or an emergency opens: only asking again shows that those are closed. */
-const NAMES = /\/(search|identity|handover|\{journeyId\}|first-rows|subject-export\/others)$/;
+const NAMES = /\/(search|identity|handover|\{journeyId\}|first-rows|comparison|\{referralId\}|subject-export\/others)$/;
 
 /** On record as a look at somebody. */
 const isLook = ({ queryKey, state }: Query): boolean => NAMES.test(String(queryKey[1])) || isDraft(state.data);

@@ -7936,6 +7936,138 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referral-languages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PrintoutLanguageListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-languages/rights-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query: {
+                    /** @description One of `GET /api/referral-languages` */
+                    language: string;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PrintoutView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-languages/template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/yaml": string;
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referral-links/{token}": {
         parameters: {
             query?: never;
@@ -9272,6 +9404,55 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referrals/{referralId}/decisions/{recordId}/letter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query: {
+                    /** @description One of `GET /api/referral-languages` */
+                    language: string;
+                };
+                header?: never;
+                path: {
+                    referralId: string;
+                    recordId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PrintoutView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referrals/{referralId}/details": {
         parameters: {
             query?: never;
@@ -9521,7 +9702,36 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["FullRolesView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
         put?: never;
         /** Gives an account access to this referral */
         post: {
@@ -20413,6 +20623,10 @@ export interface components {
             kept: string[];
             evidenceIds: string[];
         };
+        FullRolesView: {
+            /** @description No further account can be invited in these */
+            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier")[];
+        };
         FundingDto: {
             payer: string;
             /** @example EUR */
@@ -21340,6 +21554,8 @@ export interface components {
             organisation: string;
             /** Format: uuid */
             caseRef?: string;
+            /** Format: uuid */
+            referralId?: string;
             name?: string;
             /** Format: email */
             email: string;
@@ -21988,6 +22204,32 @@ export interface components {
             accessibility?: string[];
             excludedPlaces?: string[];
             funding?: components["schemas"]["FundingDto"] | null;
+        };
+        PrintoutLanguageListView: {
+            /** @description For `rights.sheetVersion` in the referral form */
+            sheetVersion: string;
+            items: components["schemas"]["PrintoutLanguageView"][];
+        };
+        PrintoutLanguageView: {
+            /** @example fa-AF */
+            language: string;
+            /** @description The language's own name */
+            name: string;
+        };
+        PrintoutSectionView: {
+            heading?: string;
+            paragraphs: string[];
+            /** @description Text that a user wrote. It is not translated */
+            quotation?: string;
+        };
+        PrintoutView: {
+            language: string;
+            /** @enum {string} */
+            direction: "ltr" | "rtl";
+            title: string;
+            sections: components["schemas"]["PrintoutSectionView"][];
+            /** @description The label of a line to fill in by hand */
+            blankLine: string;
         };
         /** @description RFC 9457. `type` is explained in docs/reference/problems.md; further members depend on it. */
         Problem: {
@@ -23821,6 +24063,7 @@ export interface components {
             readyFrom: string;
         };
         SignedInDto: {
+            userId: string;
             name: string;
             organisation: string;
             organisationNames: {

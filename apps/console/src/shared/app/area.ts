@@ -22,6 +22,8 @@ export interface Area {
   readonly roles: readonly Role[];
   /** Who arrives here although other areas come first. */
   readonly home?: readonly Role[];
+  /** It is in the menu only where the installation has a referral mechanism. */
+  readonly needsMechanism?: true;
   /** The first one is where these people arrive. */
   readonly screens: readonly ScreenAt[];
   /** Its catalogue says under `guide.…` what to do here, step by step, for whoever comes for the first time. */

@@ -1,12 +1,13 @@
-import { Body, Controller } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
-import { CurrentCaller } from '@safeguard/identity';
+import { Body, Controller, Get } from '@nestjs/common';
+import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
+import { ApiProblems } from '@safeguard/platform';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
 import { AnswerLinks } from '../answer-link/answer-links.service.js';
 import { ReferralAnswerLinkDto } from '../answer-link/answer-link.dto.js';
-import { ReferralInvitationDto } from './referral-access.dto.js';
+import { FullRolesView, ReferralInvitationDto } from './referral-access.dto.js';
 import { ReferralInvitations } from './referral-access.service.js';
 
 @ApiTags('referrals')
@@ -16,6 +17,15 @@ export class ReferralAccessController {
     private readonly invitations: ReferralInvitations,
     private readonly links: AnswerLinks,
   ) {}
+
+  /** Says which roles are full. The issuer asks this before it sends an invitation by e-mail. */
+  @Get('invitations')
+  @Allows('referral.read')
+  @ApiOkResponse({ type: FullRolesView })
+  @ApiProblems('not-found')
+  fullRoles(@CurrentCaller() caller: Caller, @ReferralId() referralId: string): Promise<FullRolesView> {
+    return this.invitations.fullRoles(caller, referralId);
+  }
 
   @ReferralAction('invitations', 'referral.invite', {
     summary: 'Gives an account access to this referral',

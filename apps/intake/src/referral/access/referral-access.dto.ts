@@ -1,6 +1,11 @@
+import { ApiProperty } from '@nestjs/swagger';
 import { INVITED_AS } from '@safeguard/contracts';
 import { Matches } from 'class-validator';
 import { Field, OneOf, OPTIONAL, Text } from '../fields.dto.js';
+
+export class FullRolesView {
+  @ApiProperty({ enum: INVITED_AS, isArray: true, description: 'No further account can be invited in these' }) fullRoles!: readonly string[];
+}
 
 export class ReferralInvitationDto {
   @Field(

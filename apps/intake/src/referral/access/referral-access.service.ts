@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, messageOf, ReturnInvited } from '@safeguard/contracts';
+import { accountMark, INVITED_AS, messageOf, ReturnInvited } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Problem } from '@safeguard/platform';
@@ -8,7 +8,7 @@ import { ReferralFiles } from '../file/referral-files.service.js';
 import type { ReferralAct, ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralStore } from '../file/referral-store.service.js';
 import { ReferralAccess } from '../referral-access.entity.js';
-import type { ReferralInvitationDto } from './referral-access.dto.js';
+import type { FullRolesView, ReferralInvitationDto } from './referral-access.dto.js';
 
 /** More would crowd each other out of an alert's audience. */
 const MOST_IN_A_ROLE = 8;
@@ -21,6 +21,13 @@ export class ReferralInvitations {
     private readonly store: ReferralStore,
     private readonly outbox: Outbox,
   ) {}
+
+  fullRoles(caller: Caller, referralId: string): Promise<FullRolesView> {
+    return this.files.read(caller, referralId, 'referral.read', async ({ tx }) => {
+      const invited = await this.store.invited(tx, referralId);
+      return { fullRoles: INVITED_AS.filter((role) => invited.filter((each) => each.role === role).length >= MOST_IN_A_ROLE) };
+    });
+  }
 
   invite(caller: Caller, referralId: string, { userId, role, reasons }: ReferralInvitationDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.invite', async (act) => {

@@ -1,0 +1,44 @@
+import { Button, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { useHasMechanism } from '../../shared/app/mechanisms.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { useInWords } from '../../shared/facts/in-words.js';
+import { SummaryRow } from '../case/fact-summary.js';
+import { BEFORE_DEPARTURE } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+
+/** All that an officer learns of a referral: the hold, and the facts that it filled in. Otherwise, the way to refer the person. */
+export function ReferralCard({ planned: { caseRef, state, halts, facts, fromReferral } }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case-page');
+  const { nameOf } = useFacts();
+  const inWords = useInWords();
+  const isHeld = halts.includes('referral');
+  const filled = fromReferral?.facts ?? [];
+  const mayRefer = useHasMechanism() && !isHeld && filled.length === 0 && (BEFORE_DEPARTURE.has(state) || state === 'under-review');
+  if (!isHeld && !mayRefer && filled.length === 0) return null;
+  return (
+    <section aria-labelledby="referral">
+      <Title order={2} id="referral" mb="xs">
+        {t(isHeld ? 'referral.held' : filled.length > 0 ? 'referral.filled' : 'referral.title')}
+      </Title>
+      <Text size="sm" mb="xs">
+        {t(isHeld ? 'referral.held.hint' : filled.length > 0 ? 'referral.filled.hint' : 'referral.hint')}
+      </Text>
+      {filled.length > 0 && (
+        <dl className="case-summary">
+          {filled.map((fact) => (
+            <SummaryRow key={fact} name={nameOf(fact)}>
+              {inWords(fact, facts[fact] ?? 'unknown')}
+            </SummaryRow>
+          ))}
+        </dl>
+      )}
+      {mayRefer && (
+        <Button variant="default" component={Link} href={`/returns/${caseRef}/refer`}>
+          {t('referral.refer')}
+        </Button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,146 @@
+import { Alert, Anchor, Button, Fieldset, Group, Stack, Text } from '@mantine/core';
+import type { AgeGroup } from '@safeguard/vocabulary/referral';
+import { screeningResult } from '@safeguard/vocabulary/referral-screening';
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useMechanisms } from '../../shared/app/mechanisms.js';
+import { useKept } from '../../shared/ui/form-state.js';
+import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { FieldInputs } from '../record-form/field-inputs.js';
+import { askedOf, bodyOf, localTimeOf, typedOf } from '../record-form/fields.js';
+import type { Field, Typed } from '../record-form/fields.js';
+import type { Mechanism } from '../referral-mechanism/mechanisms.js';
+import { usePrintLanguages } from '../referral-printouts/languages.js';
+import { submissionOf, withOneUrgency } from './form-body.js';
+import type { FormBody } from './form-body.js';
+import { isAnonymous, useFormSections } from './form-fields.js';
+import './referral-form.css';
+
+interface Props {
+  /** Names what is typed, so that it is still there after a visit to another screen. */
+  readonly name: string;
+  /** A draft, or what a return already knows. */
+  readonly known?: object;
+  readonly submit: (form: FormBody) => Promise<unknown>;
+  readonly saveDraft?: (form: Record<string, unknown>) => Promise<unknown>;
+}
+
+function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <Fieldset legend={title}>
+      <Stack>{children}</Stack>
+    </Fieldset>
+  );
+}
+
+function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { readonly mechanisms: readonly Mechanism[] }) {
+  const { t, i18n } = useTranslation(['referral-form', 'referral-mechanism']);
+  const sections = useFormSections(known);
+  const sheets = usePrintLanguages();
+  const choice: Field[] = [
+    {
+      name: 'mechanism',
+      kind: 'choice',
+      label: t('referral-mechanism:title'),
+      options: mechanisms.map(({ id, title }) => ({ value: id, label: title })),
+      isAsked: () => mechanisms.length > 1,
+    },
+  ];
+  const fields = [...choice, ...sections.all];
+  const [openedAt] = useState(() => localTimeOf(new Date()));
+  const [typed, keep, forget] = useKept<Typed>(name, { encounteredAt: openedAt, ...typedOf(fields, known) });
+  const [sending, setSending] = useState<'form' | 'draft'>();
+  const [error, setError] = useState<unknown>();
+
+  const entered = bodyOf(fields, typed);
+  const { screening = {}, language, rights } = entered as Partial<FormBody>;
+  const sheetLanguage = rights?.language ?? sheets.closestTo(language) ?? i18n.language;
+  const inputs = (some: readonly Field[]) => (
+    <FieldInputs fields={some} typed={typed} error={error} onChange={(next) => keep(withOneUrgency(next))} />
+  );
+  const send = (what: 'form' | 'draft', request: Promise<unknown>): void => {
+    setSending(what);
+    setError(undefined);
+    void request.then(forget, setError).finally(() => setSending(undefined));
+  };
+  const anonymous = isAnonymous(typed);
+  const isChild = typed['ageGroup'] === 'child' || typed['ageGroup'] === 'in-doubt';
+  return (
+    <form
+      className="referral-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        send('form', submit(submissionOf(entered, { sheetVersion: sheets.query.data?.sheetVersion ?? 'unknown', language: sheetLanguage })));
+      }}
+    >
+      <Stack>
+        <Text>{t('intro')}</Text>
+        <Failed queries={[sheets.query]} />
+        <Part title={t('part.encounter')}>
+          {inputs([...choice, ...sections.encounter])}
+          <div role="status">
+            {(anonymous || isChild) && (
+              <Alert color={anonymous ? 'yellow' : 'blue'} role="none">
+                {t(anonymous ? 'anonymous.hint' : 'child.hint')}
+              </Alert>
+            )}
+          </div>
+        </Part>
+        <Part title={t('part.person')}>{inputs(sections.person)}</Part>
+        <Part title={t('part.situation')}>{inputs(sections.situation)}</Part>
+        <Part title={t('part.rights')}>
+          <Anchor href={`/rights-sheet?language=${sheetLanguage}`} target="_blank" w="fit-content" underline="always">
+            {t('rights.open')}
+          </Anchor>
+          <FieldInputs
+            fields={sections.rights}
+            typed={{ ...typed, 'rights.language': sheetLanguage }}
+            error={error}
+            onChange={keep}
+          />
+        </Part>
+        <details>
+          <summary>{t('screening')}</summary>
+          <Stack mt="xs">
+            <Text size="sm">{t('screening.hint')}</Text>
+            {sections.screening.map(({ title, fields: indicators }) => (
+              <Part key={title} title={title}>
+                {inputs(indicators)}
+              </Part>
+            ))}
+            <Text fw={600} role="status">
+              {t(`result.${screeningResult(screening, (typed['ageGroup'] ?? 'adult') as AgeGroup)}`)}
+            </Text>
+          </Stack>
+        </details>
+        {askedOf(sections.more, typed).length > 0 && (
+          <details>
+            <summary>{t('part.more')}</summary>
+            <Stack mt="xs">{inputs(sections.more)}</Stack>
+          </details>
+        )}
+        {error !== undefined && <ProblemNotice error={error} isWrite />}
+        <Group>
+          <Button type="submit" loading={sending === 'form'} disabled={sending === 'draft'}>
+            {t(anonymous ? 'send.anonymous' : 'send')}
+          </Button>
+          {saveDraft !== undefined && (
+            <Button variant="default" loading={sending === 'draft'} disabled={sending === 'form'} onClick={() => send('draft', saveDraft(entered))}>
+              {t('save-draft')}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** The referral form, for a first responder and for an officer's own return. */
+export function ReferralForm(props: Props) {
+  const { t } = useTranslation('referral-mechanism');
+  return (
+    <Loaded query={useMechanisms()}>{({ items }) => (items.length === 0 ? <Text>{t('none')}</Text> : <Form {...props} mechanisms={items} />)}</Loaded>
+  );
+}

@@ -1,0 +1,137 @@
+import { Text } from '@mantine/core';
+import { CLAIM_ROUTES, CLAIM_STATES_WITH_REASONS } from '@safeguard/vocabulary/justice';
+import { useTranslation } from 'react-i18next';
+import { SummaryRow } from '../../cases/case/fact-summary.js';
+import type { components } from '../../shared/api/schema.js';
+import { useCountries } from '../../shared/ui/countries.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Actions } from '../record-form/actions.js';
+import type { Action } from '../record-form/actions.js';
+import { Card } from '../record-form/card.js';
+import { FieldValues } from '../record-form/field-values.js';
+import { optionsOf, today, typedOf } from '../record-form/fields.js';
+import type { Field, Typed } from '../record-form/fields.js';
+import { useMoney } from '../record-form/money.js';
+import { useDuration } from '../referral-mechanism/duration.js';
+import { isUnverified } from '../referral-mechanism/mechanisms.js';
+import { useCommonFields } from '../referral/record-fields.js';
+import type { SectionProps } from '../referral/referral.js';
+
+type Claim = components['schemas']['ClaimView'];
+
+const ARRANGEMENTS = ['representative', 'powerOfAttorney', 'safeContact', 'paymentRoute'] as const;
+
+const needsReasons = ({ state }: Typed): boolean => CLAIM_STATES_WITH_REASONS.some((each) => each === state);
+
+function useClaimFields(currency: (typed: Typed) => string) {
+  const { t } = useTranslation('referral-justice');
+  const money = <Name extends string>(name: Name, label: string): Field<Name> => ({ name, kind: 'money', label, currency });
+  return {
+    money,
+    limitation: { name: 'limitationDate', kind: 'day', label: t('limitation'), hint: t('limitation.hint'), isOptional: true },
+    claimed: { ...money('amountClaimed', t('claimed')), isOptional: true },
+  } as const;
+}
+
+function useClaimActions(claim: Claim): (Action | false)[] {
+  const { t } = useTranslation(['referral-justice', 'record-form']);
+  const { reasons } = useCommonFields();
+  const { money, limitation, claimed } = useClaimFields(() => claim.currency);
+  const { claimId, state, nextStates, isFinal, outstanding, currency } = claim;
+  const params = { claimId };
+  const amount = (label: string): Field<'amount'> => money('amount', `${label} (${currency})`);
+  if (isFinal) return [];
+  return [
+    outstanding > 0 && {
+      route: 'claims/{claimId}/payments',
+      title: t('payment.record'),
+      params,
+      isPrimary: true,
+      fields: [amount(t('amount')), { name: 'paidOn', kind: 'day', label: t('record-form:date'), initial: today() }],
+    },
+    {
+      route: 'claims/{claimId}/state',
+      title: t('state.change'),
+      params,
+      isPrimary: state === 'considered',
+      fields: [
+        { name: 'state', kind: 'choice', label: t('record-form:status'), options: optionsOf(nextStates, (next) => t(`state.${next}`)) },
+        { name: 'on', kind: 'day', label: t('record-form:date'), hint: t('today'), isOptional: true },
+        { ...amount(t('claimed')), isOptional: true, isAsked: (typed) => typed['state'] === 'lodged' && claim.amountClaimed === null },
+        { ...amount(t('awarded')), isAsked: (typed) => typed['state'] === 'awarded' },
+        { ...reasons, isAsked: needsReasons },
+      ],
+    },
+    {
+      route: 'claims/{claimId}/abroad',
+      title: t('abroad.record'),
+      hint: t('abroad.hint'),
+      params,
+      fields: ARRANGEMENTS.map((name) => ({ name, kind: 'flag', label: t(`abroad.${name}`), initial: claim.abroad[name] })),
+    },
+    {
+      route: 'claims/{claimId}/details',
+      title: t('details.edit'),
+      params,
+      fields: [limitation, claimed],
+      initial: typedOf([limitation, claimed], claim),
+      complete: (body) => ({ limitationDate: 'unknown', ...body }),
+    },
+  ];
+}
+
+export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: Claim }) {
+  const { t } = useTranslation(['referral-justice', 'referral-mechanism', 'record-form']);
+  const format = useFormat();
+  const inWords = useMoney();
+  const actions = useClaimActions(claim);
+  const { money, limitation, claimed } = useClaimFields(() => claim.currency);
+  const { route, country, state, isFinal, currency, amountAwarded, continuesAbroad, history, payments } = claim;
+  const award = amountAwarded === null ? [] : [money('amountAwarded', t('awarded')), money('amountPaid', t('paid')), money('outstanding', t('outstanding'))];
+  const events = [
+    ...history.map(({ recordId, on, state: reached, reasons }) => ({ recordId, on, text: [t(`state.${reached}`), reasons].filter(Boolean).join(': ') })),
+    ...payments.map(({ recordId, paidOn, amount }) => ({ recordId, on: paidOn, text: t('payment', { amount: inWords(amount, currency) }) })),
+  ].sort((one, other) => one.on.localeCompare(other.on));
+  return (
+    <Card
+      title={`${t(`referral-mechanism:route.${route}`)} · ${format.country(country)}`}
+      badge={<StatusBadge tone={state === 'paid' ? 'success' : isFinal ? 'neutral' : 'info'}>{t(`state.${state}`)}</StatusBadge>}
+    >
+      <FieldValues fields={[limitation, claimed, ...award]} data={claim} showsUnknown>
+        {!isFinal && <SummaryRow name={t('abroad')}>{t(continuesAbroad ? 'record-form:yes' : 'abroad.not-yet')}</SummaryRow>}
+      </FieldValues>
+      {events.map(({ recordId, on, text }) => (
+        <Text key={`${recordId} ${text}`} size="sm">
+          {format.day(on)} · {text}
+        </Text>
+      ))}
+      {referral.state !== 'closed' && <Actions referralId={referral.referralId} actions={actions} />}
+    </Card>
+  );
+}
+
+export function useNewClaim({ referral: { mechanism } }: SectionProps): Action {
+  const { t, i18n } = useTranslation(['referral-justice', 'referral-mechanism', 'facts']);
+  const inWords = useDuration();
+  const { limitation, claimed } = useClaimFields((typed) => (typed['currency'] ?? '') as string);
+  const names = new Intl.DisplayNames(i18n.language, { type: 'currency' });
+  const usualLimits = mechanism.remedies.flatMap(({ route, limit }) => {
+    const mark = isUnverified(mechanism, `remedies.${route}`) ? ` (${t('referral-mechanism:unverified')})` : '';
+    return limit === null ? [] : `${t(`referral-mechanism:route.${route}`)}: ${inWords({ default: limit })}${mark}`;
+  });
+  return {
+    route: 'claims',
+    title: t('claim.add'),
+    isPrimary: true,
+    ...(usualLimits.length > 0 && { hint: `${t('referral-mechanism:remedies')}. ${usualLimits.join(' · ')}` }),
+    fields: [
+      { name: 'route', kind: 'select', label: t('route'), options: optionsOf(CLAIM_ROUTES, (route) => t(`referral-mechanism:route.${route}`)) },
+      { name: 'country', kind: 'select', label: t('facts:place.country'), options: useCountries(), initial: mechanism.state },
+      { name: 'currency', kind: 'select', label: t('currency'), options: optionsOf(Intl.supportedValuesOf('currency'), (code) => `${code} – ${names.of(code) ?? code}`) },
+      claimed,
+      limitation,
+    ],
+    complete: (body) => ({ limitationDate: 'unknown', ...body }),
+  };
+}

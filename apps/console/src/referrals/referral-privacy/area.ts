@@ -1,0 +1,9 @@
+import type { Area } from '../../shared/app/area.js';
+
+/** The data protection officer's part in referrals. */
+export const REFERRAL_PRIVACY: Area = {
+  folder: 'referral-privacy',
+  roles: ['dpo'],
+  needsMechanism: true,
+  screens: [{ path: '/referred-persons', menu: 'menu', load: () => import('./referred-persons.js'), words: ['referral-queue'] }],
+};

@@ -1,0 +1,17 @@
+import type { Area } from '../../shared/app/area.js';
+
+const PAGE_WORDS = ['referral', 'referral-form', 'referral-mechanism', 'record-form', 'facts'];
+const page = () => import('../referral/referral-page.js');
+
+/** Referral files, for those who identify, assist or represent the person, and for monitors. Officers have no part in it. */
+export const REFERRALS: Area = {
+  folder: 'referral-queue',
+  roles: ['identifier', 'counsellor', 'representative', 'guardian', 'monitor'],
+  needsMechanism: true,
+  screens: [
+    { path: '/referrals', menu: 'menu', load: () => import('./queue.js'), words: ['referral', 'referral-form', 'referral-mechanism'] },
+    { path: '/referrals/:referralId', load: page, words: PAGE_WORDS },
+    { path: '/referrals/:referralId/:tab', load: page, words: PAGE_WORDS },
+    { path: '/referrals/:referralId/letters/:recordId', load: () => import('../referral-printouts/decision-letter.js'), words: ['referral-printouts'] },
+  ],
+};

@@ -1,0 +1,82 @@
+import { Alert, Anchor, Checkbox, Group, NativeSelect, Text } from '@mantine/core';
+import { REFERRAL_STATES } from '@safeguard/vocabulary/referral';
+import type { ReferralState } from '@safeguard/vocabulary/referral';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { LongList } from '../../shared/ui/long-list.js';
+import { Page } from '../../shared/ui/page.js';
+import { ReferenceLinks } from '../referral-mechanism/reference-links.js';
+import { QueueRow } from './queue-row.js';
+import { Found, SearchForm } from './search.js';
+
+const MOST_HELD_SHOWN = 20;
+
+/** Returns that wait for a comparison come before any deadline. */
+function HeldReturns() {
+  const { t } = useTranslation('referral-queue');
+  const held = api.useQuery('get', '/api/referral-matches', { params: { query: { holding: true, limit: MOST_HELD_SHOWN } } });
+  if (held.data === undefined || held.data.items.length === 0) return <Failed queries={[held]} />;
+  return (
+    <Alert color="yellow" role="note" title={t('held')}>
+      <Group gap="0.25rem 1.5rem">
+        {held.data.items.map(({ matchId, referralId, referralNumber, caseNumber }) => (
+          <Anchor key={matchId} component={Link} href={`/referrals/${referralId}/returns`} size="sm" py={2} underline="always">
+            <bdi>{referralNumber}</bdi> · <bdi>{caseNumber}</bdi>
+          </Anchor>
+        ))}
+      </Group>
+    </Alert>
+  );
+}
+
+function ByDeadline({ state, names }: { readonly state: ReferralState | ''; readonly names: boolean }) {
+  const { t } = useTranslation('referral-queue');
+  const query = { ...(state !== '' && { state }), ...(names && { names }) };
+  const queue = api.useInfiniteQuery('get', '/api/referrals', { params: { query } }, BY_CURSOR);
+  return (
+    <Loaded query={queue}>
+      {({ pages }) => (
+        <LongList label={t('menu')} items={pages.flatMap(({ items }) => items)} keyOf={({ referralId }) => referralId} rowHeight={66} more={queue} empty={t('empty')}>
+          {(item) => <QueueRow item={item} />}
+        </LongList>
+      )}
+    </Loaded>
+  );
+}
+
+/** The referrals that the user may open, earliest deadline first. */
+export function Screen() {
+  const { t } = useTranslation(['referral-queue', 'referral', 'record-form']);
+  const { roles, userId } = useMe();
+  const [isMonitor, isIdentifier] = [roles.includes('monitor'), roles.includes('identifier')];
+  const [state, setState] = useState<ReferralState | ''>('');
+  // Each name shown is a logged access, and an identifier's queue is long.
+  const [names, setNames] = useState(!isMonitor && !isIdentifier);
+  const [sought, seek] = useState('');
+  return (
+    <Page title={t('menu')}>
+      {(isIdentifier || isMonitor) && <HeldReturns />}
+      <Group align="flex-end">
+        {!isMonitor && <SearchForm onSearch={seek} />}
+        <NativeSelect
+          label={t('record-form:status')}
+          value={state}
+          data={[{ value: '', label: t('open') }, ...REFERRAL_STATES.toReversed().map((value) => ({ value, label: t(`referral:state.${value}`) }))]}
+          onChange={({ currentTarget }) => setState(currentTarget.value as typeof state)}
+        />
+        {!isMonitor && <Checkbox mb={8} label={t('names')} checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />}
+      </Group>
+      {sought === '' ? <ByDeadline state={state} names={names} /> : <Found text={sought}>{(item) => <QueueRow key={item.referralId} item={item} />}</Found>}
+      <ReferenceLinks />
+      {!isMonitor && (
+        <Text size="sm" c="dimmed">
+          {t('account')} <bdi style={{ userSelect: 'all' }}>{userId}</bdi>
+        </Text>
+      )}
+    </Page>
+  );
+}

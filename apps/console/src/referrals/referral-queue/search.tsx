@@ -1,0 +1,52 @@
+import { Button, Group, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { Loaded } from '../../shared/ui/loading.js';
+
+export type ListedReferral = components['schemas']['ListedReferralView'];
+
+/** Each search is logged, so it starts on request and not while the user types. An empty field ends it. */
+export function SearchForm({ onSearch }: { readonly onSearch: (text: string) => void }) {
+  const { t } = useTranslation('referral-queue');
+  const [typed, setTyped] = useState('');
+  const type = (text: string): void => {
+    setTyped(text);
+    if (text === '') onSearch('');
+  };
+  return (
+    <form
+      role="search"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onSearch(typed.trim());
+      }}
+    >
+      <Group align="flex-end" gap="xs">
+        <TextInput type="search" label={t('search')} autoComplete="off" value={typed} onChange={({ currentTarget }) => type(currentTarget.value)} />
+        <Button type="submit" variant="default">
+          {t('search.go')}
+        </Button>
+      </Group>
+    </form>
+  );
+}
+
+export function Found({ text, children }: { readonly text: string; readonly children: (item: ListedReferral) => ReactNode }) {
+  const { t } = useTranslation('referral-queue');
+  const found = api.useQuery('post', '/api/referrals/search', { body: { text } }, { gcTime: 0, staleTime: Infinity });
+  return (
+    <Loaded query={found}>
+      {({ items }) => (
+        <div>
+          <Text role="status" mb="xs">
+            {t('found', { count: items.length })}
+          </Text>
+          {items.map(children)}
+        </div>
+      )}
+    </Loaded>
+  );
+}

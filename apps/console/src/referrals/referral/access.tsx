@@ -1,0 +1,67 @@
+import { Button, Text } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { GrantAccessForm } from '../../cases/beside/grant-access-form.js';
+import { accountName } from '../../cases/history/account.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { Actions } from '../record-form/actions.js';
+import { Card } from '../record-form/card.js';
+import { optionsOf } from '../record-form/fields.js';
+import { useCommonFields } from './record-fields.js';
+import { CASEWORKERS, hasRole } from './referral.js';
+import type { SectionProps } from './referral.js';
+
+/** Who is invited to this one file. A newcomer gets a link by e-mail; somebody with an account is named by its ID. */
+export function Access({ referral }: SectionProps) {
+  const { t } = useTranslation(['referral', 'beside']);
+  const { whoOf } = useFacts();
+  const { note } = useCommonFields();
+  const [mail, setMail] = useState<'open' | 'sent'>();
+  const { referralId, access } = referral;
+  const mayInvite = hasRole(referral, ['identifier']);
+  return (
+    <Card title={t('access')}>
+      {access.length === 0 && <Text size="sm">{t('access.nobody')}</Text>}
+      <ul className="entries">
+        {access.map(({ userId, role }) => (
+          <li key={`${userId} ${role}`}>
+            <Text size="sm">
+              {whoOf(role)}: {accountName(userId)}
+            </Text>
+            <Actions
+              referralId={referralId}
+              actions={[mayInvite && { route: 'invitations/end', title: t('beside:end'), fields: [note], fixed: { userId, role }, needsProof: true }]}
+            />
+          </li>
+        ))}
+      </ul>
+      <Text size="sm" role="status">
+        {mail === 'sent' && t('beside:sent')}
+      </Text>
+      {mail === 'open' ? (
+        <GrantAccessForm to={{ referralId }} onDone={(wasSent) => setMail(wasSent ? 'sent' : undefined)} />
+      ) : (
+        <Actions
+          referralId={referralId}
+          actions={[
+            mayInvite && {
+              route: 'invitations',
+              title: t('access.account'),
+              needsProof: true,
+              fields: [
+                { name: 'role', kind: 'select', label: t('role'), options: optionsOf(CASEWORKERS, whoOf) },
+                { name: 'userId', kind: 'line', label: t('access.id'), hint: t('access.id.hint') },
+              ],
+            },
+          ]}
+        >
+          {mayInvite && (
+            <Button size="xs" variant="default" onClick={() => setMail('open')}>
+              {t('access.mail')}
+            </Button>
+          )}
+        </Actions>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,61 @@
+import { Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Actions } from '../record-form/actions.js';
+import { Card } from '../record-form/card.js';
+import { useRecordFields } from './record-fields.js';
+import { hasRole, PERSONS_SIDE } from './referral.js';
+import type { SectionProps } from './referral.js';
+
+const ALWAYS_LISTED = ['CN-08', 'CN-09', 'CN-02'] as const;
+
+/** Consent to a foreign recipient (CN-10) is given where the recipient is chosen. It can be withdrawn here. */
+export function Consents({ referral }: SectionProps) {
+  const { t } = useTranslation(['referral', 'terms']);
+  const [code, answer, note] = useRecordFields().consent;
+  const { referralId, consents } = referral;
+  const unasked = ALWAYS_LISTED.filter((each) => !consents.some((consent) => consent.code === each));
+  const given = consents.filter((consent) => consent.given);
+  const key = (consent: (typeof consents)[number]): string => `${consent.code} ${consent.recipient ?? ''}`.trim();
+  const titleOf = ({ code: which, recipient }: (typeof consents)[number]): string => [t(`terms:${which}`), recipient].filter(Boolean).join(': ');
+  return (
+    <Card title={t('consents')}>
+      <ul className="entries">
+        {consents.map((consent) => (
+          <li key={key(consent)}>
+            <Text size="sm">{titleOf(consent)}</Text>
+            <StatusBadge tone={consent.given ? 'success' : 'danger'}>{t(consent.given ? 'consent.yes' : 'consent.no')}</StatusBadge>
+          </li>
+        ))}
+        {unasked.map((each) => (
+          <li key={each}>
+            <Text size="sm">{t(`terms:${each}`)}</Text>
+            <StatusBadge tone="neutral">{t('consent.unasked')}</StatusBadge>
+          </li>
+        ))}
+      </ul>
+      <Actions
+        referralId={referralId}
+        actions={[
+          hasRole(referral, PERSONS_SIDE) && {
+            route: 'consents',
+            title: t('consent.record'),
+            fields: [{ ...code, options: code.options.filter(({ value }) => value !== 'CN-10') }, answer, note],
+          },
+          given.length > 0 &&
+            !hasRole(referral, ['monitor']) && {
+              route: 'consents',
+              title: t('consent.withdraw'),
+              hint: t('consent.withdraw.hint'),
+              fields: [{ ...code, options: given.map((consent) => ({ value: key(consent), label: titleOf(consent) })) }, note],
+              fixed: { given: false },
+              complete: (body) => {
+                const [withdrawn, recipient] = String(body['code']).split(' ');
+                return { ...body, code: withdrawn, recipient };
+              },
+            },
+        ]}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,108 @@
+import { Alert, Anchor, Button, Paper, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { SummaryRow } from '../../cases/case/fact-summary.js';
+import { api } from '../../shared/api/client.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Failed } from '../../shared/ui/loading.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Card } from '../record-form/card.js';
+import { usePermitStatus, useReflectionStatus } from '../referral-identification/protection.js';
+import { Unverified } from '../referral-mechanism/unverified.js';
+import { Access } from './access.js';
+import { Closing, SimilarFiles } from './closing.js';
+import { Consents } from './consents.js';
+import { useNextWork } from './next-work.js';
+import { CASEWORKERS, hasRole, NOT_COUNSELLOR } from './referral.js';
+import type { SectionProps } from './referral.js';
+
+function HeldReturns({ referral: { referralId } }: SectionProps) {
+  const { t } = useTranslation('referral');
+  const matches = api.useQuery('get', '/api/referrals/{referralId}/matches', { params: { path: { referralId } } });
+  if (matches.data?.items.some(({ holdsReturn }) => holdsReturn) !== true) return <Failed queries={[matches]} />;
+  return (
+    <Alert color="yellow" role="note" title={t('held')}>
+      <Anchor component={Link} href={`/referrals/${referralId}/returns`} underline="always">
+        {t('held.open')}
+      </Anchor>
+    </Alert>
+  );
+}
+
+function NextWork({ referral }: SectionProps) {
+  const { t } = useTranslation('referral');
+  const format = useFormat();
+  const workOf = useNextWork();
+  const { referralId, dueFor, dueAt, isOverdue, mechanism } = referral;
+  if (dueFor === null) return null;
+  const tab = dueFor === 'guardian' && referral.person !== null ? 'person' : 'identification';
+  return (
+    <Paper withBorder p="md">
+      <Text fw={700}>{t('next', { work: workOf(dueFor, mechanism) })}</Text>
+      {dueAt !== null && (
+        <Text size="sm" mt={4}>
+          {t('due')}: {format.zoned(dueAt, mechanism.timeZone)} {isOverdue && <StatusBadge tone="critical">{t('overdue')}</StatusBadge>}
+        </Text>
+      )}
+      <Button component={Link} href={`/referrals/${referralId}/${tab}`} mt="sm" variant={hasRole(referral, ['identifier']) ? 'filled' : 'default'}>
+        {t('go-to', { tab: t(`tab.${tab}`) })}
+      </Button>
+    </Paper>
+  );
+}
+
+function Summary({ referral }: SectionProps) {
+  const { t } = useTranslation(['referral', 'referral-mechanism', 'referral-form']);
+  const format = useFormat();
+  const called = useOrganisations();
+  const { mechanism, referredAt, referrerKind, referrerOrganisation, keeper, person } = referral;
+  const reflection = useReflectionStatus(referral);
+  const permit = usePermitStatus(referral);
+  return (
+    <Card title={t('summary')}>
+      <dl className="case-summary">
+        <SummaryRow name={t('referred-at')}>{format.time(referredAt)}</SummaryRow>
+        <SummaryRow name={t('referrer')}>
+          {[t(`referral-mechanism:referrer.${referrerKind}`), ...(referrerOrganisation === null ? [] : [called(referrerOrganisation)])].join(' · ')}
+        </SummaryRow>
+        <SummaryRow name={t('referral-mechanism:title')}>
+          <Anchor component={Link} href="/mechanism" inherit>
+            {mechanism.title}
+          </Anchor>
+        </SummaryRow>
+        <SummaryRow name={t('referral-mechanism:keeper')}>{called(keeper)}</SummaryRow>
+        <SummaryRow name={t('referral-mechanism:reflection')}>
+          {reflection}
+          <Unverified mechanism={mechanism} path="reflection" />
+        </SummaryRow>
+        <SummaryRow name={t('referral-mechanism:permit')}>{permit}</SummaryRow>
+        {person !== null && <SummaryRow name={t('screening')}>{t(`referral-form:result.${person.screeningResult}`)}</SummaryRow>}
+      </dl>
+      {person === null && <Text size="sm">{t('pseudonymous')}</Text>}
+    </Card>
+  );
+}
+
+/** What needs attention, where the file stands, and who is involved. */
+export default function Overview({ referral }: SectionProps) {
+  return (
+    <>
+      {hasRole(referral, [...NOT_COUNSELLOR, 'monitor']) && <HeldReturns referral={referral} />}
+      <NextWork referral={referral} />
+      <div className="case-cards">
+        <SimilarFiles referral={referral} />
+      </div>
+      <div className="case-cards">
+        <Summary referral={referral} />
+      </div>
+      <div className="case-cards">
+        <Consents referral={referral} />
+        {hasRole(referral, CASEWORKERS) && <Access referral={referral} />}
+      </div>
+      <div className="case-cards">
+        <Closing referral={referral} />
+      </div>
+    </>
+  );
+}

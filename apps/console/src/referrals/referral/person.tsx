@@ -1,0 +1,129 @@
+import { Anchor, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { SummaryRow } from '../../cases/case/fact-summary.js';
+import { comma, useFormat } from '../../shared/ui/format.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Actions } from '../record-form/actions.js';
+import type { Action } from '../record-form/actions.js';
+import { Card } from '../record-form/card.js';
+import { FieldValues } from '../record-form/field-values.js';
+import { typedOf } from '../record-form/fields.js';
+import type { Field } from '../record-form/fields.js';
+import { asInForm, correctionOf, nameInFull } from '../referral-form/form-body.js';
+import { useFormSections } from '../referral-form/form-fields.js';
+import { ScreeningAnswers } from '../referral-form/screening-answers.js';
+import { useCommonFields, useRecordFields } from './record-fields.js';
+import { CASEWORKERS, dataOf, mayRecord, NOT_COUNSELLOR, recordsOf } from './referral.js';
+import type { Referral, SectionProps } from './referral.js';
+
+type Person = NonNullable<Referral['person']>;
+
+function Details({ referral, person }: SectionProps & { readonly person: Person }) {
+  const { t } = useTranslation(['referral', 'referral-mechanism', 'referral-form']);
+  const sections = useFormSections(person);
+  const data = asInForm({ ...dataOf(recordsOf(referral, 'form')[0]), ...person, consent: undefined });
+  const otherNames = person.identity?.names?.slice(1).map(nameInFull) ?? [];
+  const { phones = [], emails = [], address } = person.identity?.contact ?? {};
+  const contact = [...phones, ...emails, ...(address === undefined ? [] : [address])];
+  const correction = (title: string, fields: readonly Field[]): Action | false =>
+    mayRecord(referral, CASEWORKERS) && {
+      route: 'details',
+      title,
+      fields: fields as never,
+      initial: typedOf(fields, data),
+      complete: (body) => correctionOf(body, person),
+    };
+  const editable = [...sections.person, ...sections.situation, ...sections.more.filter(({ name }) => name !== 'summary')];
+  return (
+    <>
+      <div className="case-cards">
+        <Card title={t('referral-form:part.person')}>
+          <FieldValues fields={[...sections.person, ...sections.situation, ...sections.rights]} data={data} showsUnknown>
+            {otherNames.length > 0 && <SummaryRow name={t('other-names')}>{otherNames.join(comma())}</SummaryRow>}
+            {contact.length > 0 && <SummaryRow name={t('contact')}>{contact.join(comma())}</SummaryRow>}
+          </FieldValues>
+          <FieldValues fields={[...sections.encounter, ...sections.more]} data={data} />
+          <Anchor component={Link} href={`/rights-sheet?language=${person.language ?? ''}`} size="sm">
+            {t('referral-mechanism:to.rights-sheet')}
+          </Anchor>
+          <Actions referralId={referral.referralId} actions={[correction(t('details.edit'), editable)]} />
+        </Card>
+      </div>
+      <div className="case-cards">
+        <Card title={t('screening')} badge={<StatusBadge tone="info">{t(`referral-form:result.${person.screeningResult}`)}</StatusBadge>}>
+          <dl className="case-summary">
+            <ScreeningAnswers screening={sections.screening} data={data} />
+          </dl>
+          <Text size="sm" c="dimmed">
+            {t('referral-form:screening.hint')}
+          </Text>
+          <Actions referralId={referral.referralId} actions={[correction(t('screening.edit'), sections.screening.flatMap(({ fields }) => fields))]} />
+        </Card>
+      </div>
+    </>
+  );
+}
+
+/** The form as it stands now, and the person's circumstances. */
+export default function PersonTab({ referral }: SectionProps) {
+  const { t } = useTranslation(['referral', 'record-form']);
+  const format = useFormat();
+  const fields = useRecordFields();
+  const { note } = useCommonFields();
+  const { referralId, person, guardianDueAt } = referral;
+  if (person === null) return null;
+  const may = mayRecord(referral, CASEWORKERS);
+  const latest = (kind: 'age' | 'capacity' | 'guardian' | 'asylum' | 'whereabouts') => {
+    const record = recordsOf(referral, kind).at(-1);
+    return record === undefined ? <Text size="sm">{t('record-form:nothing')}</Text> : <FieldValues fields={fields[kind]} data={dataOf(record)} />;
+  };
+  const due = guardianDueAt !== null && <StatusBadge tone="action">{`${t('due')}: ${format.time(guardianDueAt)}`}</StatusBadge>;
+  return (
+    <>
+      <Details referral={referral} person={person} />
+      <div className="case-cards">
+        {(person.ageGroup !== 'adult' || person.consent === 'unable') && (
+          <Card title={t('kind.guardian')} badge={due}>
+            {latest('guardian')}
+            <Actions
+              referralId={referralId}
+              actions={[
+                mayRecord(referral, NOT_COUNSELLOR) && { route: 'guardian', title: t('guardian.record'), fields: fields.guardian, isPrimary: guardianDueAt !== null },
+              ]}
+            />
+          </Card>
+        )}
+        {person.consent === 'unable' && (
+          <Card title={t('kind.capacity')} badge={person.awaitsCapacityAssessment && <StatusBadge tone="action">{t('needed')}</StatusBadge>}>
+            {latest('capacity')}
+            <Actions referralId={referralId} actions={[may && { route: 'capacity', title: t('capacity.record'), fields: fields.capacity }]} />
+          </Card>
+        )}
+        <Card title={t('kind.age')}>
+          {latest('age')}
+          <Actions referralId={referralId} actions={[may && { route: 'age', title: t('age.record'), fields: fields.age }]} />
+        </Card>
+        <Card title={t('kind.asylum')}>
+          {latest('asylum')}
+          <Actions referralId={referralId} actions={[may && { route: 'asylum', title: t('asylum.record'), fields: fields.asylum }]} />
+        </Card>
+        <Card title={t('kind.whereabouts')}>
+          {latest('whereabouts')}
+          <Actions
+            referralId={referralId}
+            actions={[
+              may && {
+                route: 'whereabouts',
+                title: t(person.isMissing ? 'found.record' : 'missing.record'),
+                ...(!person.isMissing && { hint: t('missing.hint') }),
+                fields: [note],
+                fixed: { isMissing: !person.isMissing },
+              },
+            ]}
+          />
+        </Card>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { Text } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { SummaryRow } from '../../cases/case/fact-summary.js';
+import { accountName } from '../../cases/history/account.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useOrganisations } from '../../shared/ui/organisations.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { FieldValues } from '../record-form/field-values.js';
+import type { Field } from '../record-form/fields.js';
+import { bodyTitleOf, stepTitleOf } from '../referral-mechanism/mechanisms.js';
+import { useCommonFields, useRecordFields } from './record-fields.js';
+import { dataOf } from './referral.js';
+import type { ReferralRecord, SectionProps } from './referral.js';
+
+interface Props extends SectionProps {
+  readonly record: ReferralRecord;
+  readonly children?: ReactNode;
+}
+
+/** One record: what it is, who made it and when, and what it says. */
+export function RecordEntry({ referral: { mechanism }, record, children }: Props) {
+  const { t } = useTranslation('referral');
+  const format = useFormat();
+  const called = useOrganisations();
+  const { whoOf } = useFacts();
+  const { reasons } = useCommonFields();
+  const byKind: Partial<Record<string, readonly Field[]>> = useRecordFields();
+  const { kind, role, organisation, happenedAt, isRetracted } = record;
+  const data = dataOf(record);
+  const { step, body, votes, userId, role: invitedAs, granted } = data as Partial<Record<'step' | 'body' | 'userId' | 'role', string>> & {
+    readonly votes?: Readonly<Record<'for' | 'against' | 'abstain', number>>;
+    readonly granted?: boolean;
+  };
+  const title = [
+    t(granted === false ? 'access.revoked' : `kind.${kind}`),
+    step && stepTitleOf(mechanism, step),
+    body && bodyTitleOf(mechanism, body),
+    userId && `${whoOf(invitedAs ?? '')} ${accountName(userId)}`,
+  ];
+  const author = role === 'system' || role === 'link' ? [t(`by.${role}`)] : [whoOf(role), called(organisation)];
+  return (
+    <div className="record-entry">
+      <Text fw={600} size="sm">
+        {title.filter(Boolean).join(' · ')} {isRetracted && <StatusBadge tone="neutral">{t('retracted')}</StatusBadge>}
+      </Text>
+      <Text size="sm" c="dimmed" mb={4}>
+        {[format.time(happenedAt), ...author].join(' · ')}
+      </Text>
+      <FieldValues fields={byKind[kind] ?? [reasons]} data={data}>
+        {votes && <SummaryRow name={t('votes')}>{t('votes.count', votes)}</SummaryRow>}
+      </FieldValues>
+      {children}
+    </div>
+  );
+}

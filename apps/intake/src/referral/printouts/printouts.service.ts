@@ -1,0 +1,54 @@
+import { readFile } from 'node:fs/promises';
+import { Inject, Injectable } from '@nestjs/common';
+import type { Caller } from '@safeguard/identity';
+import { FieldProblems, Problem } from '@safeguard/platform';
+import { mayReadContent, recordsOf } from '../file/referral-file.js';
+import { ReferralFiles } from '../file/referral-files.service.js';
+import { decisionLetter } from './decision-letter.js';
+import type { PrintoutLanguageListView, PrintoutView } from './printout.dto.js';
+import { RIGHTS_SHEET_VERSION, rightsSheet } from './rights-sheet.js';
+import type { Translation, Translations } from './translation.js';
+import { TEMPLATE_FILE } from './translations.loader.js';
+
+export const TRANSLATIONS = Symbol('Translations');
+
+/** The pages that a referred person receives in their own language. */
+@Injectable()
+export class Printouts {
+  constructor(
+    @Inject(TRANSLATIONS) private readonly translations: Translations,
+    private readonly files: ReferralFiles,
+  ) {}
+
+  languages(): PrintoutLanguageListView {
+    return { sheetVersion: RIGHTS_SHEET_VERSION, items: [...this.translations.values()].map(({ language, name }) => ({ language, name })) };
+  }
+
+  template(): Promise<string> {
+    return readFile(TEMPLATE_FILE, 'utf8');
+  }
+
+  rightsSheet(language: string): PrintoutView {
+    return rightsSheet(this.translation(language));
+  }
+
+  /** Only for those who may read the decision's reasons. `not-found` 404. */
+  decisionLetter(caller: Caller, referralId: string, recordId: string, language: string): Promise<PrintoutView> {
+    const translation = this.translation(language);
+    return this.files.read(caller, referralId, 'referral.read', async ({ file, roles, open, now }) => {
+      const decision = recordsOf(file, 'decision').find((each) => each.recordId === recordId);
+      if (decision === undefined || !mayReadContent(decision, roles))
+        throw new Problem('not-found', 404, 'This referral has no such decision, or your role may not read its reasons.');
+      const [first] = (await this.files.identitiesOf(file))[0]?.names ?? [];
+      const name = first && (first.full ?? [first.given, first.family].join(' ').trim());
+      return decisionLetter({ file, decision, name, reasons: open(decision).reasons, now }, translation);
+    });
+  }
+
+  private translation(language: string): Translation {
+    const found = this.translations.get(language);
+    if (found !== undefined) return found;
+    const detail = `must be one of ${[...this.translations.keys()].join(', ')}; an operator can add a language with one translation file`;
+    throw new FieldProblems([{ pointer: '#/language', rule: 'is-in', detail }]);
+  }
+}

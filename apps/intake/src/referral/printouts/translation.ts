@@ -1,0 +1,79 @@
+import { isMap, isScalar, LineCounter, parseDocument } from 'yaml';
+
+const TEXT_KEYS = [
+  ...(['rights.title', 'rights.intro', 'rights.safety', 'rights.contact'] as const),
+  ...(['rights.choice.heading', 'rights.choice', 'rights.help.heading', 'rights.help', 'rights.time.heading', 'rights.time'] as const),
+  ...(['rights.justice.heading', 'rights.justice', 'rights.stay.heading', 'rights.stay', 'rights.data.heading', 'rights.data'] as const),
+  ...(['letter.title', 'letter.reference', 'letter.decided', 'letter.reasons.heading', 'letter.reasons', 'letter.received'] as const),
+  ...(['letter.reasonable-grounds', 'letter.confirmed', 'letter.refused', 'letter.step-positive', 'letter.step-negative'] as const),
+  ...(['letter.next.heading', 'letter.reflection', 'letter.review-until', 'letter.review', 'letter.court', 'letter.help'] as const),
+] as const;
+const KEYS: readonly string[] = ['name', 'direction', ...TEXT_KEYS];
+
+export type TextKey = (typeof TEXT_KEYS)[number];
+
+const PLACEHOLDERS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  'letter.reference': ['{reference}'],
+  'letter.decided': ['{body}', '{date}'],
+  'letter.reflection': ['{date}'],
+  'letter.review-until': ['{date}'],
+};
+
+/** The rights sheet and the decision letter in one language. */
+export interface Translation {
+  /** A BCP 47 tag. */
+  readonly language: string;
+  /** The language's own name. */
+  readonly name: string;
+  readonly direction: 'ltr' | 'rtl';
+  readonly texts: Readonly<Record<TextKey, string>>;
+}
+
+/** By language. */
+export type Translations = ReadonlyMap<string, Translation>;
+
+export class FaultyTranslation extends Error {
+  constructor(file: string, causes: readonly string[]) {
+    super(`The translation ${file} cannot be used: ${causes.join('; ')}`);
+  }
+}
+
+function entryProblem(key: string, text: string): string | undefined {
+  if (!KEYS.includes(key)) return `"${key}" is not a key of the template: keep the keys in English`;
+  if (text === '') return `"${key}" has no text`;
+  if (key === 'direction' && !/^(ltr|rtl)$/i.test(text)) return `"direction" must be ltr or rtl, not "${text}"`;
+  const expected = PLACEHOLDERS[key] ?? [];
+  const found: readonly string[] = text.match(/\{[^{}]*\}/g) ?? [];
+  const missing = expected.find((placeholder) => !found.includes(placeholder));
+  if (missing !== undefined) return `"${key}" must contain ${missing}, untranslated`;
+  const unknown = found.find((placeholder) => !expected.includes(placeholder));
+  return unknown === undefined ? undefined : `"${key}" contains ${unknown}, which is never filled in`;
+}
+
+/** Reads one translation file. Every text is required, because the person may be unable to read a fallback language. */
+export function parseTranslation(file: string, language: string, yaml: string): Translation {
+  const lineCounter = new LineCounter();
+  const at = (offset = 0): string => `line ${String(lineCounter.linePos(offset).line)}`;
+  // The failsafe schema keeps every value as text, so that a name such as "No" does not become a boolean.
+  const { contents, errors } = parseDocument(yaml.replaceAll(/\r\n?/g, '\n'), { schema: 'failsafe', lineCounter, prettyErrors: false });
+  const [syntax] = errors;
+  if (syntax !== undefined)
+    throw new FaultyTranslation(file, [`${at(syntax.pos[0])}: ${syntax.message}. Keep the template's layout and indent with spaces`]);
+  if (!isMap(contents)) throw new FaultyTranslation(file, ['it has no keys: start from the template, en.yaml']);
+  const entries = contents.items.map(({ key, value }) => ({
+    key: String(key),
+    text: isScalar(value) ? String(value.value).trim() : '',
+    line: at(key.range[0]),
+  }));
+  const missing = KEYS.filter((key) => !entries.some((entry) => entry.key === key));
+  const causes = [
+    ...entries.flatMap(({ key, text, line }) => {
+      const problem = entryProblem(key, text);
+      return problem === undefined ? [] : [`${line}: ${problem}`];
+    }),
+    ...(missing.length === 0 ? [] : [`these keys are missing: ${missing.join(', ')}`]),
+  ];
+  if (causes.length > 0) throw new FaultyTranslation(file, causes);
+  const { name = '', direction = '', ...texts } = Object.fromEntries(entries.map(({ key, text }) => [key, text]));
+  return { language, name, direction: direction.toLowerCase() as Translation['direction'], texts: texts as Translation['texts'] };
+}
