@@ -44,6 +44,6 @@ export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
     [/\/referral-drafts\/\{|^GET \/api\/referral-drafts$/, { of: ofReferrer, at: { draftId } }],
     [/\/referral-receipts/, { of: ofReferrer, at: { referralId: second } }],
     [/^(GET \/api\/referrals|POST \/api\/referrals\/search|GET \/api\/referral-matches)$/, { ...file, at: { referralId } }],
-    [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId } }],
+    [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId, recordId } }],
   ];
 }

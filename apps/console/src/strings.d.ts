@@ -93,7 +93,7 @@ interface Catalogues {
   publishers: typeof publishers;
   record: typeof record;
   'record-form': typeof recordForm;
-  'referral': typeof referral;
+  referral: typeof referral;
   'referral-form': typeof referralForm;
   'referral-justice': typeof referralJustice;
   'referral-matches': typeof referralMatches;

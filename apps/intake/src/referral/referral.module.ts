@@ -53,7 +53,11 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
   ],
   providers: [
     { provide: INSTALLATION, inject: [IntakeConfig], useFactory: installationOf },
-    { provide: TRANSLATIONS, inject: [IntakeConfig], useFactory: (config: IntakeConfig) => loadTranslations(config.INTAKE_REFERRAL_FOLDER) },
+    {
+      provide: TRANSLATIONS,
+      inject: [IntakeConfig],
+      useFactory: (config: IntakeConfig) => loadTranslations(config.INTAKE_REFERRAL_FOLDER),
+    },
     AnswerLinks,
     ClaimService,
     JusticeService,

@@ -200,7 +200,12 @@ export class Invitations {
     return new Problem('invitation-over', 409, 'This invitation’s status has changed. Reload it.', { state });
   }
 
-  private accessOf({ accountId, roles, caseRef, referralId }: Pick<Invitation, 'accountId' | 'roles' | 'caseRef' | 'referralId'>): CaseAccess | undefined {
+  private accessOf({
+    accountId,
+    roles,
+    caseRef,
+    referralId,
+  }: Pick<Invitation, 'accountId' | 'roles' | 'caseRef' | 'referralId'>): CaseAccess | undefined {
     const [[role], id] = [roles, referralId ?? caseRef];
     if (id === null || role === undefined) return undefined;
     return { id, isReferral: referralId !== null, role, userId: this.userIdOf(accountId) };

@@ -41,11 +41,11 @@ export type InvitationRefusal =
 
 type StaffRoles = ReadonlyMap<string, readonly Role[]>;
 
-function staffRefusal(inviter: Inviter, { roles, organisation, caseRef }: Wanted, staff: StaffRoles): InvitationRefusal | null {
+function staffRefusal(inviter: Inviter, { roles, organisation, caseRef, referralId }: Wanted, staff: StaffRoles): InvitationRefusal | null {
   if (!inviter.roles.includes('operator') || !roles.every((role) => staff.get(organisation)?.includes(role)))
     return 'role-not-yours-to-give';
   if (roles.length > 1) return 'one-role-for-staff';
-  return caseRef === undefined ? null : 'case-not-expected';
+  return caseRef === undefined && referralId === undefined ? null : 'case-not-expected';
 }
 
 /**

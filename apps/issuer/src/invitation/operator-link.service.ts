@@ -28,6 +28,7 @@ export class OperatorLinks {
         organisation,
         roles,
         caseRef: null,
+        referralId: null,
         invitedBy: SYSTEM.userId,
         invitedPerson: null,
         invitedOrganisation: SYSTEM.organisation,

@@ -126,7 +126,11 @@ export function AlertCard({ alerts }: { readonly alerts: readonly [Alert, ...Ale
         {caseRef === null ? (
           <Text size="sm">{t(first.count > 1 ? 'several-cases' : 'no-case')}</Text>
         ) : (
-          <Lead to={leadsOf(first, roles).case}>{isAboutReferral(first) ? t('referral', { reference: referralNumberOf(caseRef) }) : t('case', { reference: caseNumberOf(caseRef) })}</Lead>
+          <Lead to={leadsOf(first, roles).case}>
+            {isAboutReferral(first)
+              ? t('referral', { reference: referralNumberOf(caseRef) })
+              : t('case', { reference: caseNumberOf(caseRef) })}
+          </Lead>
         )}
         {alerts.length > 1 && (
           <Text size="xs" c="dimmed">

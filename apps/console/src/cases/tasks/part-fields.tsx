@@ -65,16 +65,16 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
             bd={0}
             miw={0}
           >
-          <QuestionField
-            caseRef={caseRef}
-            question={question}
-            subject={subjectOf(question)}
-            isRequired={isRequired && !question.optional}
-            error={error}
-            valueOf={reader.valueOf}
-            answer={(answers) => keep({ ...entries, answers: { ...entries.answers, ...answers } })}
-          />
-          {fromReferral?.facts.includes(question.id) === true && <FromReferral />}
+            <QuestionField
+              caseRef={caseRef}
+              question={question}
+              subject={subjectOf(question)}
+              isRequired={isRequired && !question.optional}
+              error={error}
+              valueOf={reader.valueOf}
+              answer={(answers) => keep({ ...entries, answers: { ...entries.answers, ...answers } })}
+            />
+            {fromReferral?.facts.includes(question.id) === true && <FromReferral />}
           </Box>
         ))}
         {children}

@@ -71,7 +71,12 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
     >
       <Stack>
         {task.parts.map((part) => (
-          <PartFields key={part.id} fromReferral={planned.fromReferral} {...{ caseRef, task, part, entries, reader, subjectOf, keep }} error={save.error}>
+          <PartFields
+            key={part.id}
+            fromReferral={planned.fromReferral}
+            {...{ caseRef, task, part, entries, reader, subjectOf, keep }}
+            error={save.error}
+          >
             {isConsentForm(part) && (
               <Box maw={480}>
                 <ExplainedIn

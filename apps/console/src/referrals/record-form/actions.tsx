@@ -16,7 +16,9 @@ type BodyAt<Path extends keyof paths> = paths[Path] extends { post: { requestBod
   ? Body
   : never;
 /** The writes on a referral, by the end of their address. */
-type Route = { [Path in keyof paths]: Path extends `${Below}${infer End}` ? ([BodyAt<Path>] extends [never] ? never : End) : never }[keyof paths];
+type Route = {
+  [Path in keyof paths]: Path extends `${Below}${infer End}` ? ([BodyAt<Path>] extends [never] ? never : End) : never;
+}[keyof paths];
 type Property<End extends Route> = `${Below}${End}` extends infer Path extends keyof paths ? keyof BodyAt<Path> & string : never;
 
 interface ActionOn<End extends Route> {

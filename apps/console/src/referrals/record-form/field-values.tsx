@@ -16,9 +16,12 @@ function useInWords(): (field: Field, data: unknown) => string | undefined {
   return function inWords(field, data): string | undefined {
     const value = valueAt(data, field.name);
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return undefined;
-    const labelOf = (code: string): string => ('options' in field ? field.options.find((each) => each.value === code)?.label : undefined) ?? code;
+    const labelOf = (code: string): string =>
+      ('options' in field ? field.options.find((each) => each.value === code)?.label : undefined) ?? code;
     const rowInWords = (fields: readonly Field[], row: unknown): string =>
-      fields.flatMap((each) => (each.kind === 'flag' ? (valueAt(row, each.name) === true ? each.label : []) : (inWords(each, row) ?? []))).join(' · ');
+      fields
+        .flatMap((each) => (each.kind === 'flag' ? (valueAt(row, each.name) === true ? each.label : []) : (inWords(each, row) ?? [])))
+        .join(' · ');
     switch (field.kind) {
       case 'list':
         return (value as unknown[]).map((row) => rowInWords(field.fields, row)).join('\n');

@@ -47,7 +47,10 @@ export const today = (): string => localTimeOf(new Date()).slice(0, 10);
 
 /** 100 for the euro, 1 for the yen. */
 export const minorUnitsIn = (currency: string): number =>
-  10 ** (/^[A-Z]{3}$/.test(currency) ? (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2) : 2);
+  10 **
+  (/^[A-Z]{3}$/.test(currency)
+    ? (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2)
+    : 2);
 
 function sentValue(field: Field, typed: Typed): unknown {
   const value = typed[field.name];

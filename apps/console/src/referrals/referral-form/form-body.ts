@@ -30,7 +30,10 @@ export function withOneUrgency(typed: Typed): Typed {
 }
 
 /** What is submitted for the form's fields. A child is referred without consent, and rights count only if they were explained. */
-export function submissionOf(fields: Record<string, unknown>, sheet: { readonly sheetVersion: string; readonly language: string }): FormBody {
+export function submissionOf(
+  fields: Record<string, unknown>,
+  sheet: { readonly sheetVersion: string; readonly language: string },
+): FormBody {
   const { rights, ...body } = withUrgency(fields) as Partial<FormBody>;
   return { consent: 'child', ...body, ...(rights?.understood !== undefined && { rights: { ...sheet, ...rights } }) } as FormBody;
 }

@@ -27,7 +27,8 @@ export const isAnonymous = (typed: Typed): boolean => isAdult(typed) && typed['c
 /** Unknown unless it is filled in. */
 const optional = (fields: readonly Field[]): Field[] => fields.map((field) => ({ ...field, isOptional: true }));
 /** An anonymous notification neither asks for these nor sends them. */
-const identifying = (fields: readonly Field[]): Field[] => optional(fields).map((field) => ({ ...field, isAsked: (typed) => !isAnonymous(typed) }));
+const identifying = (fields: readonly Field[]): Field[] =>
+  optional(fields).map((field) => ({ ...field, isAsked: (typed) => !isAnonymous(typed) }));
 
 interface Recorded {
   readonly language?: unknown;
@@ -55,7 +56,12 @@ export function useFormSections(recorded: Recorded = {}) {
       options: optionsOf(['given', 'refused', 'unable'], (answer) => t(`consent.${answer}`)),
       isAsked: isAdult,
     },
-    { name: 'unableReasons', kind: 'reasons', label: t('unable-reasons'), isAsked: (typed) => isAdult(typed) && typed['consent'] === 'unable' },
+    {
+      name: 'unableReasons',
+      kind: 'reasons',
+      label: t('unable-reasons'),
+      isAsked: (typed) => isAdult(typed) && typed['consent'] === 'unable',
+    },
     {
       name: 'shareWithReturn',
       kind: 'yes-no',
@@ -103,7 +109,12 @@ export function useFormSections(recorded: Recorded = {}) {
       label: t('document'),
       add: t('document.add'),
       fields: [
-        { name: 'kind', kind: 'select', label: t('document.kind'), options: optionsOf(['passport', 'identity-card', 'other'], (kind) => t(`document.${kind}`)) },
+        {
+          name: 'kind',
+          kind: 'select',
+          label: t('document.kind'),
+          options: optionsOf(['passport', 'identity-card', 'other'], (kind) => t(`document.${kind}`)),
+        },
         { name: 'number', kind: 'line', label: t('document.number') },
         { name: 'country', kind: 'select', label: t('facts:place.country'), options: countries, isOptional: true },
       ],
@@ -115,7 +126,12 @@ export function useFormSections(recorded: Recorded = {}) {
       label: t('facts:traffickingPlaces'),
       add: t('facts:place.add'),
       fields: [
-        { name: 'stage', kind: 'select', label: t('facts:place.stage'), options: optionsOf(['recruitment', 'transit', 'exploitation'], (stage) => t(`facts:stage.${stage}`)) },
+        {
+          name: 'stage',
+          kind: 'select',
+          label: t('facts:place.stage'),
+          options: optionsOf(['recruitment', 'transit', 'exploitation'], (stage) => t(`facts:stage.${stage}`)),
+        },
         { name: 'country', kind: 'select', label: t('facts:place.country'), options: countries },
       ],
     },

@@ -29,7 +29,9 @@ export function Screen() {
     await (draftId === undefined ? create.mutateAsync({ body: { form } }) : save.mutateAsync({ params, body: { form } }));
     go('/refer');
   };
-  const formFrom = (known: object) => <ReferralForm name={`referral form ${draftId ?? ''}`} known={known} submit={submit} saveDraft={saveDraft} />;
+  const formFrom = (known: object) => (
+    <ReferralForm name={`referral form ${draftId ?? ''}`} known={known} submit={submit} saveDraft={saveDraft} />
+  );
   if (receipt !== undefined)
     return (
       <Page key="receipt" title={t('receipt')}>
@@ -39,5 +41,7 @@ export function Screen() {
         </Anchor>
       </Page>
     );
-  return <Page title={t('title')}>{draftId === undefined ? formFrom({}) : <Loaded query={draft}>{({ form }) => formFrom(form)}</Loaded>}</Page>;
+  return (
+    <Page title={t('title')}>{draftId === undefined ? formFrom({}) : <Loaded query={draft}>{({ form }) => formFrom(form)}</Loaded>}</Page>
+  );
 }

@@ -72,7 +72,10 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
       className="referral-form"
       onSubmit={(event) => {
         event.preventDefault();
-        send('form', submit(submissionOf(entered, { sheetVersion: sheets.query.data?.sheetVersion ?? 'unknown', language: sheetLanguage })));
+        send(
+          'form',
+          submit(submissionOf(entered, { sheetVersion: sheets.query.data?.sheetVersion ?? 'unknown', language: sheetLanguage })),
+        );
       }}
     >
       <Stack>
@@ -94,12 +97,7 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
           <Anchor href={`/rights-sheet?language=${sheetLanguage}`} target="_blank" w="fit-content" underline="always">
             {t('rights.open')}
           </Anchor>
-          <FieldInputs
-            fields={sections.rights}
-            typed={{ ...typed, 'rights.language': sheetLanguage }}
-            error={error}
-            onChange={keep}
-          />
+          <FieldInputs fields={sections.rights} typed={{ ...typed, 'rights.language': sheetLanguage }} error={error} onChange={keep} />
         </Part>
         <details>
           <summary>{t('screening')}</summary>
@@ -127,7 +125,12 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
             {t(anonymous ? 'send.anonymous' : 'send')}
           </Button>
           {saveDraft !== undefined && (
-            <Button variant="default" loading={sending === 'draft'} disabled={sending === 'form'} onClick={() => send('draft', saveDraft(entered))}>
+            <Button
+              variant="default"
+              loading={sending === 'draft'}
+              disabled={sending === 'form'}
+              onClick={() => send('draft', saveDraft(entered))}
+            >
               {t('save-draft')}
             </Button>
           )}
@@ -141,6 +144,8 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
 export function ReferralForm(props: Props) {
   const { t } = useTranslation('referral-mechanism');
   return (
-    <Loaded query={useMechanisms()}>{({ items }) => (items.length === 0 ? <Text>{t('none')}</Text> : <Form {...props} mechanisms={items} />)}</Loaded>
+    <Loaded query={useMechanisms()}>
+      {({ items }) => (items.length === 0 ? <Text>{t('none')}</Text> : <Form {...props} mechanisms={items} />)}
+    </Loaded>
   );
 }

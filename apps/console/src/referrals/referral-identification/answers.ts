@@ -10,8 +10,10 @@ export type Body = Mechanism['bodies'][number];
 /** Of these bodies, those whose answer the user may enter: their organisation's own, and for the keeper those without accounts. */
 export function useAnswering(referral: Referral): (ids: readonly string[]) => Body[] {
   const { organisation } = useMe();
-  const isMine = (body: Body): boolean => body.organisation === organisation || (body.organisation === null && referral.keeper === organisation);
-  return (ids) => (mayRecord(referral, ['identifier']) ? referral.mechanism.bodies.filter((body) => ids.includes(body.id) && isMine(body)) : []);
+  const isMine = (body: Body): boolean =>
+    body.organisation === organisation || (body.organisation === null && referral.keeper === organisation);
+  return (ids) =>
+    mayRecord(referral, ['identifier']) ? referral.mechanism.bodies.filter((body) => ids.includes(body.id) && isMine(body)) : [];
 }
 
 /** Fits an answer's form to the body: a panel lists its members, and an answer on paper names its document. */

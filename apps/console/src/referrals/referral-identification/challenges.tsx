@@ -22,13 +22,23 @@ function useChallengeActions(referral: Referral): (Action | false)[] {
   const isInReview = pendingChallenges.some(({ type }) => type === 'review');
   const decided = { ...outcome, options: outcome.options.filter(({ value }) => value !== 'withdrawn') };
   const isForPerson = hasRole(referral, PERSONS_SIDE);
-  const lodge = (type: 'review' | 'court'): Action => ({ route: 'challenges', title: t(`lodge.${type}`), fields: [reasons, happenedAt], fixed: { type } });
+  const lodge = (type: 'review' | 'court'): Action => ({
+    route: 'challenges',
+    title: t(`lodge.${type}`),
+    fields: [reasons, happenedAt],
+    fixed: { type },
+  });
   return [
     isForPerson && reviewWindow?.isOpen === true && !isInReview && { ...lodge('review'), isPrimary: true },
     isForPerson && lodge('court'),
     ...reviewers.map(
       (body): Action | false =>
-        isInReview && { route: 'review-decisions', title: t('work.review'), isPrimary: true, ...formFor(body, [decided, reasons, positions, document, happenedAt]) },
+        isInReview && {
+          route: 'review-decisions',
+          title: t('work.review'),
+          isPrimary: true,
+          ...formFor(body, [decided, reasons, positions, document, happenedAt]),
+        },
     ),
     ...pendingChallenges.flatMap(({ challengeId, type }): (Action | false)[] => [
       type === 'court' &&
@@ -38,10 +48,21 @@ function useChallengeActions(referral: Referral): (Action | false)[] {
           fields: [decided, reasons, { ...document, isOptional: false }, happenedAt],
           fixed: { challengeId },
         },
-      isForPerson && { route: 'challenge-outcomes', title: t(`withdraw.${type}`), fields: [reasons], fixed: { challengeId, outcome: 'withdrawn' } },
+      isForPerson && {
+        route: 'challenge-outcomes',
+        title: t(`withdraw.${type}`),
+        fields: [reasons],
+        fixed: { challengeId, outcome: 'withdrawn' },
+      },
     ]),
     status === 'refused' &&
-      hasRole(referral, ['identifier']) && { route: 'reopenings', title: t('reopen'), hint: t('reopen.hint'), fields: [reasons], needsProof: true },
+      hasRole(referral, ['identifier']) && {
+        route: 'reopenings',
+        title: t('reopen'),
+        hint: t('reopen.hint'),
+        fields: [reasons],
+        needsProof: true,
+      },
   ];
 }
 
@@ -56,13 +77,17 @@ export function Challenges({ referral }: SectionProps) {
     <Card title={t('challenges')}>
       {reviewWindow !== null && (
         <Text size="sm">
-          {reviewWindow.through === null ? t('window.waits') : t(reviewWindow.isOpen ? 'window.open' : 'window.over', { day: format.day(reviewWindow.through) })}
+          {reviewWindow.through === null
+            ? t('window.waits')
+            : t(reviewWindow.isOpen ? 'window.open' : 'window.over', { day: format.day(reviewWindow.through) })}
           <Unverified mechanism={mechanism} path="review" />
         </Text>
       )}
       {recordsOf(referral, 'challenge', 'challenge-outcome', 'reopening').map((record) => (
         <RecordEntry key={record.recordId} referral={referral} record={record}>
-          {record.kind === 'challenge-outcome' && record.recordId === reviewWindow?.recordId && <Notification referral={referral} record={record} />}
+          {record.kind === 'challenge-outcome' && record.recordId === reviewWindow?.recordId && (
+            <Notification referral={referral} record={record} />
+          )}
         </RecordEntry>
       ))}
       <Actions referralId={referral.referralId} actions={actions} />

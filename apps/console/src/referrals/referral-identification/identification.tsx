@@ -33,7 +33,10 @@ function Conferences({ referral }: SectionProps) {
       {conferences.map((record) => (
         <RecordEntry key={record.recordId} referral={referral} record={record} />
       ))}
-      <Actions referralId={referralId} actions={[may && { route: 'conferences', title: t('conference.record'), fields: [...fields, about] }]} />
+      <Actions
+        referralId={referralId}
+        actions={[may && { route: 'conferences', title: t('conference.record'), fields: [...fields, about] }]}
+      />
     </Card>
   );
 }
@@ -48,7 +51,10 @@ function Undertaking({ referral }: SectionProps) {
     <Card title={t('kind.undertaking')}>
       <Text size="sm">{t('undertaking.hint')}</Text>
       {given === undefined ? (
-        <Actions referralId={referral.referralId} actions={[{ route: 'undertakings', title: t('undertaking.record'), fields: [reasons], needsProof: true }]} />
+        <Actions
+          referralId={referral.referralId}
+          actions={[{ route: 'undertakings', title: t('undertaking.record'), fields: [reasons], needsProof: true }]}
+        />
       ) : (
         <RecordEntry referral={referral} record={given} />
       )}

@@ -27,7 +27,12 @@ export function Notification({ referral, record: { recordId, kind, content } }: 
         ]}
       >
         {kind === 'decision' && content !== null && (
-          <Button size="xs" variant="default" component={Link} href={`/referrals/${referralId}/letters/${recordId}?language=${person?.language ?? ''}`}>
+          <Button
+            size="xs"
+            variant="default"
+            component={Link}
+            href={`/referrals/${referralId}/letters/${recordId}?language=${person?.language ?? ''}`}
+          >
             {t('referral-printouts:letter')}
           </Button>
         )}

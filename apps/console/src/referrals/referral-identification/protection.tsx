@@ -39,7 +39,13 @@ export function Reflection({ referral }: SectionProps) {
       <Actions
         referralId={referralId}
         actions={[
-          mayRecord(referral, ['identifier']) && { route: 'reflection', title: t('reflection.extend'), hint: t('reflection.extend.hint'), fields, needsProof: true },
+          mayRecord(referral, ['identifier']) && {
+            route: 'reflection',
+            title: t('reflection.extend'),
+            hint: t('reflection.extend.hint'),
+            fields,
+            needsProof: true,
+          },
           mayWaive && { route: 'reflection-waivers', title: t('reflection.waive'), hint: t('reflection.waive.hint'), fields: [reasons] },
         ]}
       />
@@ -55,7 +61,10 @@ export function Permit({ referral }: SectionProps) {
       <Text size="sm" fw={600}>
         {usePermitStatus(referral)}
       </Text>
-      <Actions referralId={referral.referralId} actions={[mayRecord(referral, NOT_COUNSELLOR) && { route: 'permits', title: t('permit.record'), fields }]} />
+      <Actions
+        referralId={referral.referralId}
+        actions={[mayRecord(referral, NOT_COUNSELLOR) && { route: 'permits', title: t('permit.record'), fields }]}
+      />
     </Card>
   );
 }

@@ -38,29 +38,35 @@ function useStepActions({ referral, step }: Props): (Action | false)[] {
   if (!['open', 'negative'].includes(step.status)) return [];
   const [deciding, consulted] = [answering(step.missingOpinions.length === 0 ? step.decidableBy : []), answering(step.missingOpinions)];
   const fixedFor = (body: Body) => ({ step: step.id, body: body.id });
-  const link = (asks: 'decision' | 'opinion') => (body: Body): Action | false =>
-    body.organisation === null && {
-      route: 'answer-links',
-      title: t('link.create', { body: body.title }),
-      hint: t('link.hint'),
-      fields: [{ name: 'subject', kind: 'line', label: t('link.subject'), initial: referral.number }],
-      fixed: { ...fixedFor(body), asks },
-      needsProof: true,
-    };
+  const link =
+    (asks: 'decision' | 'opinion') =>
+    (body: Body): Action | false =>
+      body.organisation === null && {
+        route: 'answer-links',
+        title: t('link.create', { body: body.title }),
+        hint: t('link.hint'),
+        fields: [{ name: 'subject', kind: 'line', label: t('link.subject'), initial: referral.number }],
+        fixed: { ...fixedFor(body), asks },
+        needsProof: true,
+      };
   return [
-    ...consulted.map((body): Action => ({ route: 'opinions', title: t('opinion.record', { body: body.title }), fixed: fixedFor(body), ...formFor(body, fields.opinion) })),
-    ...deciding.map(
-      (body): Action => ({
-        route: 'decisions',
-        title: t('decision.record', { body: body.title }),
-        fixed: fixedFor(body),
-        isPrimary: step.status === 'open' && referral.dueFor === step.id && body === deciding[0],
-        ...formFor(body, fields.decision),
-      }),
-    ),
+    ...consulted.map((body): Action => ({
+      route: 'opinions',
+      title: t('opinion.record', { body: body.title }),
+      fixed: fixedFor(body),
+      ...formFor(body, fields.opinion),
+    })),
+    ...deciding.map((body): Action => ({
+      route: 'decisions',
+      title: t('decision.record', { body: body.title }),
+      fixed: fixedFor(body),
+      isPrimary: step.status === 'open' && referral.dueFor === step.id && body === deciding[0],
+      ...formFor(body, fields.decision),
+    })),
     ...consulted.map(link('opinion')),
     ...deciding.map(link('decision')),
-    step.lacksCooperation && mayRecord(referral, NOT_COUNSELLOR) && { route: 'cooperation', title: t('cooperation.record'), fields: fields.cooperation },
+    step.lacksCooperation &&
+      mayRecord(referral, NOT_COUNSELLOR) && { route: 'cooperation', title: t('cooperation.record'), fields: fields.cooperation },
   ];
 }
 
@@ -91,7 +97,9 @@ export function Step({ referral, step }: Props) {
         <SummaryRow name={t('referral-mechanism:by')}>{named(mechanism.steps.find((each) => each.id === id)?.by ?? [])}</SummaryRow>
         {deadline(t('due'), dueAt, 'within')}
         {deadline(t('not-before'), notBefore, 'notBefore')}
-        {status === 'open' && missingOpinions.length > 0 && <SummaryRow name={t('referral-mechanism:consults')}>{named(missingOpinions)}</SummaryRow>}
+        {status === 'open' && missingOpinions.length > 0 && (
+          <SummaryRow name={t('referral-mechanism:consults')}>{named(missingOpinions)}</SummaryRow>
+        )}
       </dl>
       {status === 'open' && lacksCooperation && <Text size="sm">{t('referral-mechanism:cooperation')}</Text>}
       {answerLinks

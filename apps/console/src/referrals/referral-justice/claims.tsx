@@ -88,10 +88,21 @@ export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: 
   const actions = useClaimActions(claim);
   const { money, limitation, claimed } = useClaimFields(() => claim.currency);
   const { route, country, state, isFinal, currency, amountAwarded, continuesAbroad, history, payments } = claim;
-  const award = amountAwarded === null ? [] : [money('amountAwarded', t('awarded')), money('amountPaid', t('paid')), money('outstanding', t('outstanding'))];
+  const award =
+    amountAwarded === null
+      ? []
+      : [money('amountAwarded', t('awarded')), money('amountPaid', t('paid')), money('outstanding', t('outstanding'))];
   const events = [
-    ...history.map(({ recordId, on, state: reached, reasons }) => ({ recordId, on, text: [t(`state.${reached}`), reasons].filter(Boolean).join(': ') })),
-    ...payments.map(({ recordId, paidOn, amount }) => ({ recordId, on: paidOn, text: t('payment', { amount: inWords(amount, currency) }) })),
+    ...history.map(({ recordId, on, state: reached, reasons }) => ({
+      recordId,
+      on,
+      text: [t(`state.${reached}`), reasons].filter(Boolean).join(': '),
+    })),
+    ...payments.map(({ recordId, paidOn, amount }) => ({
+      recordId,
+      on: paidOn,
+      text: t('payment', { amount: inWords(amount, currency) }),
+    })),
   ].sort((one, other) => one.on.localeCompare(other.on));
   return (
     <Card
@@ -126,9 +137,19 @@ export function useNewClaim({ referral: { mechanism } }: SectionProps): Action {
     isPrimary: true,
     ...(usualLimits.length > 0 && { hint: `${t('referral-mechanism:remedies')}. ${usualLimits.join(' · ')}` }),
     fields: [
-      { name: 'route', kind: 'select', label: t('route'), options: optionsOf(CLAIM_ROUTES, (route) => t(`referral-mechanism:route.${route}`)) },
+      {
+        name: 'route',
+        kind: 'select',
+        label: t('route'),
+        options: optionsOf(CLAIM_ROUTES, (route) => t(`referral-mechanism:route.${route}`)),
+      },
       { name: 'country', kind: 'select', label: t('facts:place.country'), options: useCountries(), initial: mechanism.state },
-      { name: 'currency', kind: 'select', label: t('currency'), options: optionsOf(Intl.supportedValuesOf('currency'), (code) => `${code} – ${names.of(code) ?? code}`) },
+      {
+        name: 'currency',
+        kind: 'select',
+        label: t('currency'),
+        options: optionsOf(Intl.supportedValuesOf('currency'), (code) => `${code} – ${names.of(code) ?? code}`),
+      },
       claimed,
       limitation,
     ],

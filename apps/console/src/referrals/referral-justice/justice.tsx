@@ -44,9 +44,22 @@ function useJusticeActions(language: string | null | undefined) {
       hint: t('advice.hint'),
       fields: [
         { name: 'advisedOn', kind: 'day', label: t('record-form:date'), initial: today() },
-        { name: 'language', kind: 'select', label: t('referral-form:language'), options: useLanguages(language ? [language] : []), initial: language ?? '' },
+        {
+          name: 'language',
+          kind: 'select',
+          label: t('referral-form:language'),
+          options: useLanguages(language ? [language] : []),
+          initial: language ?? '',
+        },
         { name: 'topics', kind: 'choices', label: t('topics'), options: optionsOf(ADVICE_TOPICS, (topic) => t(`topic.${topic}`)) },
-        { name: 'remedyFinding', kind: 'select', label: t('finding'), options: optionsOf(REMEDY_FINDINGS, answerOf), isOptional: true, isAsked: coversRemedies },
+        {
+          name: 'remedyFinding',
+          kind: 'select',
+          label: t('finding'),
+          options: optionsOf(REMEDY_FINDINGS, answerOf),
+          isOptional: true,
+          isAsked: coversRemedies,
+        },
       ],
     },
     proceedings: {

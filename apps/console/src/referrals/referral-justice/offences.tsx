@@ -15,7 +15,12 @@ export function Offences({ referral, offences }: SectionProps & { readonly offen
   const { reasons, yesOrNo } = useCommonFields();
   const { referralId } = referral;
   const isOpen = referral.state !== 'closed';
-  const status = { name: 'status', kind: 'choice', label: t('record-form:status'), options: optionsOf(OFFENCE_STATUSES, (each) => t(`offence.${each}`)) } as const;
+  const status = {
+    name: 'status',
+    kind: 'choice',
+    label: t('record-form:status'),
+    options: optionsOf(OFFENCE_STATUSES, (each) => t(`offence.${each}`)),
+  } as const;
   const offenceFields = [
     { name: 'category', kind: 'select', label: t('category'), options: optionsOf(OFFENCE_CATEGORIES, (each) => t(`category.${each}`)) },
     { ...yesOrNo, name: 'compelled', label: t('compelled') },

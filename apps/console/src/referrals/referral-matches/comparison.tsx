@@ -16,10 +16,19 @@ export function Comparison({ match: { referralId, matchId, fields } }: { readonl
   const format = useFormat();
   const { answerOf } = useFacts();
   const params = { path: { referralId, matchId } };
-  const found = api.useQuery('get', '/api/referrals/{referralId}/matches/{matchId}/comparison', { params }, { gcTime: 0, staleTime: Infinity });
+  const found = api.useQuery(
+    'get',
+    '/api/referrals/{referralId}/matches/{matchId}/comparison',
+    { params },
+    { gcTime: 0, staleTime: Infinity },
+  );
   const rows: readonly (readonly [field: string, label: string, valuesOf: (person: Person) => string[]])[] = [
     ['name', t('matches:field.name'), ({ names }) => names.map(nameInFull)],
-    ['birthDate', t('matches:field.birthDate'), ({ birthDate: day }) => (day === null ? [] : [day.length === 10 ? format.dayInWords(day) : day])],
+    [
+      'birthDate',
+      t('matches:field.birthDate'),
+      ({ birthDate: day }) => (day === null ? [] : [day.length === 10 ? format.dayInWords(day) : day]),
+    ],
     ['number', t('matches:field.number'), ({ numbers }) => numbers.map(({ number }) => number)],
     ['gender', t('facts:gender'), ({ gender }) => (gender === null ? [] : [answerOf(gender)])],
     ['nationalities', t('facts:nationalities'), ({ nationalities }) => nationalities.map(format.country)],

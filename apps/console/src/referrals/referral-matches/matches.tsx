@@ -40,7 +40,11 @@ function MatchCard({ match, isIdentifier }: { readonly match: Match; readonly is
   return (
     <Card
       title={t('return', { number: isolated(caseNumber) })}
-      badge={<StatusBadge tone={holdsReturn ? 'waiting' : status === 'linked' ? 'success' : 'neutral'}>{t(holdsReturn ? 'holds' : `status.${status}`)}</StatusBadge>}
+      badge={
+        <StatusBadge tone={holdsReturn ? 'waiting' : status === 'linked' ? 'success' : 'neutral'}>
+          {t(holdsReturn ? 'holds' : `status.${status}`)}
+        </StatusBadge>
+      }
     >
       <Text size="sm" c="dimmed" mb="xs">
         {[called(authority), format.time(foundAt), ...(strength === 'none' ? [] : [t(`matches:${strength}`)])].join(' · ')}
@@ -57,7 +61,8 @@ function MatchCard({ match, isIdentifier }: { readonly match: Match; readonly is
         actions={[
           mayAnswer && answer('same'),
           mayAnswer && !match.answeredByYou && answer('different'),
-          isIdentifier && status === 'linked' && { ...common, route: 'matches/{matchId}/retraction', title: t('unlink'), hint: t('unlink.effect') },
+          isIdentifier &&
+            status === 'linked' && { ...common, route: 'matches/{matchId}/retraction', title: t('unlink'), hint: t('unlink.effect') },
         ]}
       />
     </Card>

@@ -14,6 +14,8 @@ export function useDuration(): (duration: Mechanism['review']['within']) => stri
   return (duration) =>
     [
       inWords(duration.default),
-      ...(['child', 'detained'] as const).flatMap((who) => (duration[who] === undefined ? [] : t(`for.${who}`, { time: inWords(duration[who]) }))),
+      ...(['child', 'detained'] as const).flatMap((who) =>
+        duration[who] === undefined ? [] : t(`for.${who}`, { time: inWords(duration[who]) }),
+      ),
     ].join(' · ');
 }

@@ -70,7 +70,9 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
           [t('time-zone'), 'timeZone', mechanism.timeZone],
         ]}
       />
-      <div className="case-cards">{steps.map((step, index) => card(t('step', { number: index + 1, title: step.title }), rowsOf(step)))}</div>
+      <div className="case-cards">
+        {steps.map((step, index) => card(t('step', { number: index + 1, title: step.title }), rowsOf(step)))}
+      </div>
       <div className="case-cards">
         {card(t('reflection'), [
           [t('after'), 'reflection.from', start(reflection.from)],
@@ -84,7 +86,11 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
         {remedies.length > 0 &&
           card(
             t('remedies'),
-            remedies.map(({ route, limit }) => [t(`route.${route}`), `remedies.${route}`, limit === null ? answerOf('unknown') : inWords({ default: limit })]),
+            remedies.map(({ route, limit }) => [
+              t(`route.${route}`),
+              `remedies.${route}`,
+              limit === null ? answerOf('unknown') : inWords({ default: limit }),
+            ]),
           )}
       </div>
       <div className="case-cards">
@@ -93,7 +99,10 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
           bodies.map(({ id, title: name, organisation, members, quorum }) => [
             name,
             `bodies.${id}`,
-            [organisation === null ? t('by-link') : called(organisation), ...(members === null ? [] : [t('panel', { members, quorum })])].join(' · '),
+            [
+              organisation === null ? t('by-link') : called(organisation),
+              ...(members === null ? [] : [t('panel', { members, quorum })]),
+            ].join(' · '),
           ]),
         )}
         {sources.length > 0 && (

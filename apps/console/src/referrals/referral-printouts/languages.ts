@@ -8,7 +8,10 @@ export function usePrintLanguages() {
   const query = api.useQuery('get', '/api/referral-languages', {}, { staleTime: Infinity });
   const names = new Intl.DisplayNames(own, { type: 'language', fallback: 'none' });
   const options: Option[] = (query.data?.items ?? [])
-    .map(({ language, name }) => ({ value: language, label: language === own ? name : [names.of(language), name].filter(Boolean).join(' – ') }))
+    .map(({ language, name }) => ({
+      value: language,
+      label: language === own ? name : [names.of(language), name].filter(Boolean).join(' – '),
+    }))
     .sort((one, other) => one.label.localeCompare(other.label, own));
   /** The translation for a person who speaks `spoken`, if there is one. */
   const closestTo = (spoken: string | null | undefined): string | undefined =>

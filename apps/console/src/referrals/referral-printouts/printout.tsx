@@ -18,7 +18,13 @@ export interface SheetProps {
   readonly isForPerson: boolean;
 }
 
-export function Sheet({ query, isForPerson }: { readonly query: UseQueryResult<components['schemas']['PrintoutView'], unknown>; readonly isForPerson: boolean }) {
+export function Sheet({
+  query,
+  isForPerson,
+}: {
+  readonly query: UseQueryResult<components['schemas']['PrintoutView'], unknown>;
+  readonly isForPerson: boolean;
+}) {
   return (
     <Loaded query={query}>
       {({ language, direction, title, sections, blankLine }) => (
@@ -66,7 +72,13 @@ function MissingLanguage() {
 }
 
 /** A page in the person's language, beside the same page in the user's. */
-export function Printout({ spoken, children }: { readonly spoken: string | null | undefined; readonly children: (sheet: SheetProps) => ReactNode }) {
+export function Printout({
+  spoken,
+  children,
+}: {
+  readonly spoken: string | null | undefined;
+  readonly children: (sheet: SheetProps) => ReactNode;
+}) {
   const { t, i18n } = useTranslation('referral-printouts');
   const { query, options, closestTo } = usePrintLanguages();
   const [chosen, choose] = useState<string>();

@@ -25,7 +25,9 @@ function Export({ referral: { referralId, number } }: { readonly referral: Liste
   const [language, setLanguage] = useState<Language | ''>('');
   const path = { referralId };
   const query = language === '' ? {} : { language };
-  const page = useDownload(`${number}.html`, () => client.GET('/api/referrals/{referralId}/export/page', { params: { path, query }, parseAs: 'blob' }));
+  const page = useDownload(`${number}.html`, () =>
+    client.GET('/api/referrals/{referralId}/export/page', { params: { path, query }, parseAs: 'blob' }),
+  );
   const data = useDownload(`${number}.json`, () => client.GET('/api/referrals/{referralId}/export', { params: { path }, parseAs: 'blob' }));
   const error = page.error ?? data.error;
   return (
@@ -69,7 +71,8 @@ function Accesses({ referralId }: { readonly referralId: string }) {
               .map(({ entry, at, action, actor, organisation, roles }) => (
                 <li key={entry}>
                   <Text size="sm">
-                    {t(`record:act.${action}`, { defaultValue: action })} · {accountName(actor)} ({[called(organisation), ...roles.map(whoOf)].join(comma())})
+                    {t(`record:act.${action}`, { defaultValue: action })} · {accountName(actor)} (
+                    {[called(organisation), ...roles.map(whoOf)].join(comma())})
                   </Text>
                   <Text size="sm">{format.time(at)}</Text>
                 </li>
@@ -106,7 +109,15 @@ function OneReferral({ referral }: { readonly referral: ListedReferral }) {
           <Text size="sm">{t(state === 'closed' ? 'erase.effect' : 'erasure.open')}</Text>
           <Actions
             referralId={referralId}
-            actions={[state === 'closed' && { route: 'erasure', title: t('erase'), fields: [reasons], needsProof: true, onDone: () => setErased(true) }]}
+            actions={[
+              state === 'closed' && {
+                route: 'erasure',
+                title: t('erase'),
+                fields: [reasons],
+                needsProof: true,
+                onDone: () => setErased(true),
+              },
+            ]}
           />
         </Card>
       </div>

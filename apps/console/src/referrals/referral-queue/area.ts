@@ -12,6 +12,10 @@ export const REFERRALS: Area = {
     { path: '/referrals', menu: 'menu', load: () => import('./queue.js'), words: ['referral', 'referral-form', 'referral-mechanism'] },
     { path: '/referrals/:referralId', load: page, words: PAGE_WORDS },
     { path: '/referrals/:referralId/:tab', load: page, words: PAGE_WORDS },
-    { path: '/referrals/:referralId/letters/:recordId', load: () => import('../referral-printouts/decision-letter.js'), words: ['referral-printouts'] },
+    {
+      path: '/referrals/:referralId/letters/:recordId',
+      load: () => import('../referral-printouts/decision-letter.js'),
+      words: ['referral-printouts'],
+    },
   ],
 };

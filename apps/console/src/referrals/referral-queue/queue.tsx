@@ -40,7 +40,14 @@ function ByDeadline({ state, names }: { readonly state: ReferralState | ''; read
   return (
     <Loaded query={queue}>
       {({ pages }) => (
-        <LongList label={t('menu')} items={pages.flatMap(({ items }) => items)} keyOf={({ referralId }) => referralId} rowHeight={66} more={queue} empty={t('empty')}>
+        <LongList
+          label={t('menu')}
+          items={pages.flatMap(({ items }) => items)}
+          keyOf={({ referralId }) => referralId}
+          rowHeight={66}
+          more={queue}
+          empty={t('empty')}
+        >
           {(item) => <QueueRow item={item} />}
         </LongList>
       )}
@@ -65,12 +72,21 @@ export function Screen() {
         <NativeSelect
           label={t('record-form:status')}
           value={state}
-          data={[{ value: '', label: t('open') }, ...REFERRAL_STATES.toReversed().map((value) => ({ value, label: t(`referral:state.${value}`) }))]}
+          data={[
+            { value: '', label: t('open') },
+            ...REFERRAL_STATES.toReversed().map((value) => ({ value, label: t(`referral:state.${value}`) })),
+          ]}
           onChange={({ currentTarget }) => setState(currentTarget.value as typeof state)}
         />
-        {!isMonitor && <Checkbox mb={8} label={t('names')} checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />}
+        {!isMonitor && (
+          <Checkbox mb={8} label={t('names')} checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />
+        )}
       </Group>
-      {sought === '' ? <ByDeadline state={state} names={names} /> : <Found text={sought}>{(item) => <QueueRow key={item.referralId} item={item} />}</Found>}
+      {sought === '' ? (
+        <ByDeadline state={state} names={names} />
+      ) : (
+        <Found text={sought}>{(item) => <QueueRow key={item.referralId} item={item} />}</Found>
+      )}
       <ReferenceLinks />
       {!isMonitor && (
         <Text size="sm" c="dimmed">

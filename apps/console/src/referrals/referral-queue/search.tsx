@@ -25,7 +25,13 @@ export function SearchForm({ onSearch }: { readonly onSearch: (text: string) => 
       }}
     >
       <Group align="flex-end" gap="xs">
-        <TextInput type="search" label={t('search')} autoComplete="off" value={typed} onChange={({ currentTarget }) => type(currentTarget.value)} />
+        <TextInput
+          type="search"
+          label={t('search')}
+          autoComplete="off"
+          value={typed}
+          onChange={({ currentTarget }) => type(currentTarget.value)}
+        />
         <Button type="submit" variant="default">
           {t('search.go')}
         </Button>

@@ -30,7 +30,15 @@ export function Access({ referral }: SectionProps) {
             </Text>
             <Actions
               referralId={referralId}
-              actions={[mayInvite && { route: 'invitations/end', title: t('beside:end'), fields: [note], fixed: { userId, role }, needsProof: true }]}
+              actions={[
+                mayInvite && {
+                  route: 'invitations/end',
+                  title: t('beside:end'),
+                  fields: [note],
+                  fixed: { userId, role },
+                  needsProof: true,
+                },
+              ]}
             />
           </li>
         ))}

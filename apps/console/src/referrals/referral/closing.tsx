@@ -34,7 +34,14 @@ export function SimilarFiles({ referral }: SectionProps) {
             <Actions
               referralId={referral.referralId}
               actions={[
-                state !== 'closed' && { route: 'attachments', title: t('attach'), hint: t('attach.hint'), fields: [reasons], fixed: { referralId }, needsProof: true },
+                state !== 'closed' && {
+                  route: 'attachments',
+                  title: t('attach'),
+                  hint: t('attach.hint'),
+                  fields: [reasons],
+                  fixed: { referralId },
+                  needsProof: true,
+                },
               ]}
             />
           </li>
@@ -70,7 +77,10 @@ export function Closing({ referral }: SectionProps) {
           <List.Item key={block}>{t(`block.${BLOCKS.find((each) => each === block) ?? 'other'}`)}</List.Item>
         ))}
       </List>
-      <Actions referralId={referralId} actions={[closingBlocks.length === 0 && { route: 'closing', title: t('close'), fields: [reasons], needsProof: true }]} />
+      <Actions
+        referralId={referralId}
+        actions={[closingBlocks.length === 0 && { route: 'closing', title: t('close'), fields: [reasons], needsProof: true }]}
+      />
     </Card>
   );
 }

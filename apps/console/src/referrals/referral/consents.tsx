@@ -17,7 +17,8 @@ export function Consents({ referral }: SectionProps) {
   const unasked = ALWAYS_LISTED.filter((each) => !consents.some((consent) => consent.code === each));
   const given = consents.filter((consent) => consent.given);
   const key = (consent: (typeof consents)[number]): string => `${consent.code} ${consent.recipient ?? ''}`.trim();
-  const titleOf = ({ code: which, recipient }: (typeof consents)[number]): string => [t(`terms:${which}`), recipient].filter(Boolean).join(': ');
+  const titleOf = ({ code: which, recipient }: (typeof consents)[number]): string =>
+    [t(`terms:${which}`), recipient].filter(Boolean).join(': ');
   return (
     <Card title={t('consents')}>
       <ul className="entries">

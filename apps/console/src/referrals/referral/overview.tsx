@@ -45,7 +45,12 @@ function NextWork({ referral }: SectionProps) {
           {t('due')}: {format.zoned(dueAt, mechanism.timeZone)} {isOverdue && <StatusBadge tone="critical">{t('overdue')}</StatusBadge>}
         </Text>
       )}
-      <Button component={Link} href={`/referrals/${referralId}/${tab}`} mt="sm" variant={hasRole(referral, ['identifier']) ? 'filled' : 'default'}>
+      <Button
+        component={Link}
+        href={`/referrals/${referralId}/${tab}`}
+        mt="sm"
+        variant={hasRole(referral, ['identifier']) ? 'filled' : 'default'}
+      >
         {t('go-to', { tab: t(`tab.${tab}`) })}
       </Button>
     </Paper>
@@ -64,7 +69,10 @@ function Summary({ referral }: SectionProps) {
       <dl className="case-summary">
         <SummaryRow name={t('referred-at')}>{format.time(referredAt)}</SummaryRow>
         <SummaryRow name={t('referrer')}>
-          {[t(`referral-mechanism:referrer.${referrerKind}`), ...(referrerOrganisation === null ? [] : [called(referrerOrganisation)])].join(' · ')}
+          {[
+            t(`referral-mechanism:referrer.${referrerKind}`),
+            ...(referrerOrganisation === null ? [] : [called(referrerOrganisation)]),
+          ].join(' · ')}
         </SummaryRow>
         <SummaryRow name={t('referral-mechanism:title')}>
           <Anchor component={Link} href="/mechanism" inherit>

@@ -58,7 +58,15 @@ function Details({ referral, person }: SectionProps & { readonly person: Person 
           <Text size="sm" c="dimmed">
             {t('referral-form:screening.hint')}
           </Text>
-          <Actions referralId={referral.referralId} actions={[correction(t('screening.edit'), sections.screening.flatMap(({ fields }) => fields))]} />
+          <Actions
+            referralId={referral.referralId}
+            actions={[
+              correction(
+                t('screening.edit'),
+                sections.screening.flatMap(({ fields }) => fields),
+              ),
+            ]}
+          />
         </Card>
       </div>
     </>
@@ -76,7 +84,11 @@ export default function PersonTab({ referral }: SectionProps) {
   const may = mayRecord(referral, CASEWORKERS);
   const latest = (kind: 'age' | 'capacity' | 'guardian' | 'asylum' | 'whereabouts') => {
     const record = recordsOf(referral, kind).at(-1);
-    return record === undefined ? <Text size="sm">{t('record-form:nothing')}</Text> : <FieldValues fields={fields[kind]} data={dataOf(record)} />;
+    return record === undefined ? (
+      <Text size="sm">{t('record-form:nothing')}</Text>
+    ) : (
+      <FieldValues fields={fields[kind]} data={dataOf(record)} />
+    );
   };
   const due = guardianDueAt !== null && <StatusBadge tone="action">{`${t('due')}: ${format.time(guardianDueAt)}`}</StatusBadge>;
   return (
@@ -89,15 +101,26 @@ export default function PersonTab({ referral }: SectionProps) {
             <Actions
               referralId={referralId}
               actions={[
-                mayRecord(referral, NOT_COUNSELLOR) && { route: 'guardian', title: t('guardian.record'), fields: fields.guardian, isPrimary: guardianDueAt !== null },
+                mayRecord(referral, NOT_COUNSELLOR) && {
+                  route: 'guardian',
+                  title: t('guardian.record'),
+                  fields: fields.guardian,
+                  isPrimary: guardianDueAt !== null,
+                },
               ]}
             />
           </Card>
         )}
         {person.consent === 'unable' && (
-          <Card title={t('kind.capacity')} badge={person.awaitsCapacityAssessment && <StatusBadge tone="action">{t('needed')}</StatusBadge>}>
+          <Card
+            title={t('kind.capacity')}
+            badge={person.awaitsCapacityAssessment && <StatusBadge tone="action">{t('needed')}</StatusBadge>}
+          >
             {latest('capacity')}
-            <Actions referralId={referralId} actions={[may && { route: 'capacity', title: t('capacity.record'), fields: fields.capacity }]} />
+            <Actions
+              referralId={referralId}
+              actions={[may && { route: 'capacity', title: t('capacity.record'), fields: fields.capacity }]}
+            />
           </Card>
         )}
         <Card title={t('kind.age')}>

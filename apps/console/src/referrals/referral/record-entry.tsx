@@ -29,7 +29,14 @@ export function RecordEntry({ referral: { mechanism }, record, children }: Props
   const byKind: Partial<Record<string, readonly Field[]>> = useRecordFields();
   const { kind, role, organisation, happenedAt, isRetracted } = record;
   const data = dataOf(record);
-  const { step, body, votes, userId, role: invitedAs, granted } = data as Partial<Record<'step' | 'body' | 'userId' | 'role', string>> & {
+  const {
+    step,
+    body,
+    votes,
+    userId,
+    role: invitedAs,
+    granted,
+  } = data as Partial<Record<'step' | 'body' | 'userId' | 'role', string>> & {
     readonly votes?: Readonly<Record<'for' | 'against' | 'abstain', number>>;
     readonly granted?: boolean;
   };

@@ -26,7 +26,8 @@ export function useRecordFields() {
   const participants = optionsOf(CONFERENCE_ROLES, (role) => {
     if (role === 'child-protection') return t('terms:who.child-protection-authority');
     if (role === 'interpreter') return t('interpreter');
-    const isInTerms = role === 'identifier' || role === 'counsellor' || role === 'representative' || role === 'guardian' || role === 'prosecutor';
+    const isInTerms =
+      role === 'identifier' || role === 'counsellor' || role === 'representative' || role === 'guardian' || role === 'prosecutor';
     return isInTerms ? t(`terms:who.${role}`) : t(`referral-mechanism:referrer.${role}`);
   });
   const document = { name: 'document', kind: 'line', label: t('document'), isOptional: true } as const;
@@ -42,13 +43,24 @@ export function useRecordFields() {
     ],
   } as const;
   const outcome = { name: 'outcome', kind: 'choice', label: t('outcome') } as const;
-  const answer = [{ ...outcome, options: optionsOf(['positive', 'negative'], (each) => t(`step.${each}`)) }, reasons, positions, document, happenedAt] as const;
+  const answer = [
+    { ...outcome, options: optionsOf(['positive', 'negative'], (each) => t(`step.${each}`)) },
+    reasons,
+    positions,
+    document,
+    happenedAt,
+  ] as const;
   return {
     decision: answer,
     opinion: answer,
     notification: [{ name: 'notifiedOn', kind: 'day', label: t('notified-on'), initial: today() }],
     challenge: [
-      { name: 'type', kind: 'choice', label: t('challenge.type'), options: optionsOf(['review', 'court'], (type) => t(`challenge.${type}`)) },
+      {
+        name: 'type',
+        kind: 'choice',
+        label: t('challenge.type'),
+        options: optionsOf(['review', 'court'], (type) => t(`challenge.${type}`)),
+      },
       reasons,
       happenedAt,
     ],
@@ -60,7 +72,10 @@ export function useRecordFields() {
       happenedAt,
     ],
     reflection: [{ name: 'through', kind: 'day', label: t('last-day') }, reasons],
-    cooperation: [{ ...yesOrNo, name: 'given', label: t('cooperation.given') }, { ...reasons, isOptional: true }],
+    cooperation: [
+      { ...yesOrNo, name: 'given', label: t('cooperation.given') },
+      { ...reasons, isOptional: true },
+    ],
     permit: [
       {
         name: 'event',
@@ -77,7 +92,12 @@ export function useRecordFields() {
       note,
     ],
     age: [
-      { name: 'ageGroup', kind: 'choice', label: t('referral-form:age-group'), options: optionsOf(AGE_GROUPS, (group) => t(`referral-form:age.${group}`)) },
+      {
+        name: 'ageGroup',
+        kind: 'choice',
+        label: t('referral-form:age-group'),
+        options: optionsOf(AGE_GROUPS, (group) => t(`referral-form:age.${group}`)),
+      },
       reasons,
     ],
     capacity: [

@@ -16,7 +16,8 @@ export const NOT_COUNSELLOR = ['identifier', 'representative', 'guardian'] as co
 export const hasRole = ({ roles }: Referral, wanted: readonly RoleOnFile[]): boolean => roles.some((role) => wanted.includes(role));
 
 /** The user has one of these roles, and the file is open. */
-export const mayRecord = (referral: Referral, wanted: readonly RoleOnFile[]): boolean => referral.state !== 'closed' && hasRole(referral, wanted);
+export const mayRecord = (referral: Referral, wanted: readonly RoleOnFile[]): boolean =>
+  referral.state !== 'closed' && hasRole(referral, wanted);
 
 /** The records in force of these kinds, oldest first. */
 export const recordsOf = ({ records }: Referral, ...kinds: readonly ReferralRecord['kind'][]): ReferralRecord[] =>

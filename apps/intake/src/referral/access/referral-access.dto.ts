@@ -4,7 +4,8 @@ import { Matches } from 'class-validator';
 import { Field, OneOf, OPTIONAL, Text } from '../fields.dto.js';
 
 export class FullRolesView {
-  @ApiProperty({ enum: INVITED_AS, isArray: true, description: 'No further account can be invited in these' }) fullRoles!: readonly string[];
+  @ApiProperty({ enum: INVITED_AS, isArray: true, description: 'No further account can be invited in these' })
+  fullRoles!: readonly string[];
 }
 
 export class ReferralInvitationDto {

@@ -55,7 +55,9 @@ export function decisionLetter(letter: Letter, { language, direction, texts }: T
           texts[outcome],
         ],
       },
-      ...(reasons === undefined ? [] : [{ heading: texts['letter.reasons.heading'], paragraphs: [texts['letter.reasons']], quotation: reasons }]),
+      ...(reasons === undefined
+        ? []
+        : [{ heading: texts['letter.reasons.heading'], paragraphs: [texts['letter.reasons']], quotation: reasons }]),
       {
         heading: texts['letter.next.heading'],
         paragraphs: [

@@ -8,7 +8,9 @@ import type { PrintoutView } from './printout.dto.js';
 import { loadTranslations, TEMPLATE_FILE } from './translations.loader.js';
 
 const TEMPLATE = readFileSync(TEMPLATE_FILE, 'utf8');
-const PERSIAN = TEMPLATE.replace('name: English', 'name: فارسی').replace('direction: ltr', 'direction: rtl').replace('Your rights', 'حقوق شما');
+const PERSIAN = TEMPLATE.replace('name: English', 'name: فارسی')
+  .replace('direction: ltr', 'direction: rtl')
+  .replace('Your rights', 'حقوق شما');
 
 const root = mkdtempSync(join(tmpdir(), 'languages-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -77,7 +79,8 @@ describe('the printouts', () => {
     const id = await refer(intake, { identity: { names: [{ given: 'Hoa', family: 'Inventa' }] } });
     const { recordId } = await decide(intake, id, 'initial', 'negative');
     const before = await textOf(id, recordId, 'en');
-    for (const part of ['Hoa Inventa', 'does not recognise you', WHY, 'The time limit starts when you are notified']) expect(before).toContain(part);
+    for (const part of ['Hoa Inventa', 'does not recognise you', WHY, 'The time limit starts when you are notified'])
+      expect(before).toContain(part);
     await passTo(intake, '2028-01-31T10:00:00Z');
     await record(intake, 'ida.identifier', id, 'notifications', { recordId, notifiedOn: '2028-01-31' });
     expect(await textOf(id, recordId, 'fr')).toContain('jusqu’au 1 mars 2028');
