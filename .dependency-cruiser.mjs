@@ -48,6 +48,7 @@ export default {
       from: { path: '^apps/(?!console/)[^/]+/src/[^/]+/', pathNot: [`\\.(${ROLES})\\.ts$`, '/database/', '/importers/'] },
       to: {
         pathNot: [
+          '^apps/cli/src/network\\.ts$',
           '^apps/[^/]+/src/[^/]+/(?!.*\\.(controller|consumer|service|queries|entity|module|config|worker|client|command)\\.ts$)',
           '^libs/(contracts|pages|rules|values)/',
           '^node:',

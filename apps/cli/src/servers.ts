@@ -34,7 +34,9 @@ function externalUrl({ layout, settings }: Installation, name: 'DATABASE_URL' | 
 function serversOf(installation: Installation, running: LockHolder | undefined, undo: Undo): Servers {
   const { layout, settings } = installation;
   const started: { stop(): Promise<void> }[] = [];
-  const stop = async (): Promise<void> => void (await Promise.all(started.splice(0).map((server) => server.stop())));
+  const stop = async (): Promise<void> => {
+    await Promise.all(started.splice(0).map((server) => server.stop()));
+  };
   undo.add('A server', stop);
   const databaseUrl = once(async () => {
     const external = externalUrl(installation, 'DATABASE_URL');

@@ -1,5 +1,4 @@
 import { AuditLogConfig } from '@safeguard/audit';
-import { Seal } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsJSON, IsOptional, IsString, IsUrl, Length, Matches, Max, Min } from 'class-validator';
 
@@ -55,6 +54,3 @@ export class IssuerConfig extends AuditLogConfig {
     return this.ISSUER_REDIRECT_URIS.split(',').filter((uri) => uri !== '');
   }
 }
-
-export const sealOf = ({ ISSUER_KEY_FILE: file }: Pick<IssuerConfig, 'ISSUER_KEY_FILE'>): Seal =>
-  new Seal({ file, variable: 'ISSUER_KEY_FILE', context: 'safeguard:issuer' });

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HOUR_MS } from '@safeguard/contracts';
 import { failed, ok } from './finding.js';
-import type { Check } from './finding.js';
+import type { Check } from './check.service.js';
 
 /** A daily backup, with time to finish. */
 const OLDEST_HOURS = 26;

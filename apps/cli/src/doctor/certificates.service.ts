@@ -6,7 +6,8 @@ import { connect } from 'node:tls';
 import { DAY_MS } from '@safeguard/contracts';
 import { isLoopback, reasonOf } from '../network.js';
 import { failed, ok, skipped } from './finding.js';
-import type { Check, Finding } from './finding.js';
+import type { Finding } from './finding.js';
+import type { Check } from './check.service.js';
 
 const NOTICE_DAYS = 14;
 const TIMEOUT_MS = 10_000;
@@ -41,7 +42,7 @@ async function checkAddress(setting: string, url: URL, now: Date): Promise<Findi
 /** Node only warns about an unusable file, and then trusts nothing extra. */
 function checkAuthority(file: string): Finding {
   try {
-    void new X509Certificate(readFileSync(file, 'utf8'));
+    new X509Certificate(readFileSync(file, 'utf8'));
     return ok(`The authorities in ${file} are trusted.`);
   } catch {
     return failed(`${file} cannot be read as a certificate.`, 'Name a readable PEM file in NODE_EXTRA_CA_CERTS.');

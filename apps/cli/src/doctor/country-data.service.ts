@@ -1,6 +1,7 @@
 import { queryOnce } from '../database.client.js';
 import { failed, orOk, skipped } from './finding.js';
-import type { Check, Finding } from './finding.js';
+import type { Finding } from './finding.js';
+import type { Check } from './check.service.js';
 
 /** The checks without which no return is approved, and how long each counts. A test compares the months with the rulebook. */
 export const REGULAR_CHECKS = [

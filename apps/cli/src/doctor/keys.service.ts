@@ -6,7 +6,8 @@ import { auditKeyFile } from '#local/runtime/audit-keys.mjs';
 import { SERVICES } from '#local/runtime/services.mjs';
 import { reasonOf } from '../network.js';
 import { failed, ok, orOk, skipped } from './finding.js';
-import type { Check, Finding } from './finding.js';
+import type { Finding } from './finding.js';
+import type { Check } from './check.service.js';
 
 const RESTORE = 'Restore the file from your keys archive. A new key would not open the stored data.';
 const TIMEOUT_MS = 10_000;

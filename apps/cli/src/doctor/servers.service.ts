@@ -5,7 +5,8 @@ import { inspectBroker } from '../broker.client.js';
 import { queryOnce } from '../database.client.js';
 import { isLoopback, reasonOf } from '../network.js';
 import { failed, ok, orOk } from './finding.js';
-import type { Check, Finding } from './finding.js';
+import type { Finding } from './finding.js';
+import type { Check } from './check.service.js';
 
 const OLDEST_POSTGRES = 15;
 const TIMEOUT_MS = 10_000;

@@ -4,7 +4,8 @@ import type { OidcIssuer } from '@safeguard/identity';
 import { queryOnce } from '../database.client.js';
 import { reasonOf } from '../network.js';
 import { failed, ok, orOk, skipped } from './finding.js';
-import type { Check, Finding } from './finding.js';
+import type { Finding } from './finding.js';
+import type { Check } from './check.service.js';
 
 const TIMEOUT_MS = 10_000;
 /** Vetting, invitations and several country decisions take two people. */

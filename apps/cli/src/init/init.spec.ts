@@ -1,12 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { parseEnv } from 'node:util';
 import { oidcIssuers } from '@safeguard/identity';
+import { declareTopology } from '@safeguard/messaging';
+import { testVhost } from '@safeguard/testing';
 import { makeDataFolder, rememberSettings, secretsOf } from '#local/runtime/data-folder.mjs';
+import { queryOnce } from '../database.client.js';
 import { locateInstallation } from '../installation.js';
-import { refuseUsedFolder } from './init.service.js';
+import { initialise, refuseUsedFolder } from './init.service.js';
 import { initialSettingsFile } from './initial-settings.js';
 import { collectAnswers } from './questions.service.js';
 
@@ -92,4 +96,23 @@ test('only an empty folder is used, or a demonstration that may be deleted', () 
   writeFileSync(layout.settingsFile, initialSettingsFile(ANSWERS));
   expect(() => refuseUsedFolder(installation, true)).toThrow('is already set up');
   rmSync(layout.root, { recursive: true });
+});
+
+test('a used virtual host is refused, and a set-up that fails leaves the folder empty', async () => {
+  const installation = locateInstallation({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-init-')) });
+  const answers = { ...ANSWERS, feeds: false };
+  const vhost = await testVhost();
+  await declareTopology(vhost.url);
+  await expect(initialise(installation, { ...answers, amqpUrl: vhost.url }, false)).rejects.toThrow('was used by a demonstration');
+  await vhost.remove();
+
+  // This role may not create roles, so it changes nothing on the tests' server.
+  const server = process.env['TEST_DATABASE_URL']!;
+  const role = `t_${randomBytes(6).toString('hex')}`;
+  await queryOnce(server, `CREATE ROLE ${role} LOGIN PASSWORD '${role}'`);
+  const databaseUrl = Object.assign(new URL(server), { username: role, password: role }).href;
+  await expect(initialise(installation, { ...answers, databaseUrl }, false)).rejects.toThrow(/permission denied|must be|must have/);
+  await queryOnce(server, `DROP ROLE ${role}`);
+  expect(readdirSync(installation.layout.root)).toEqual([]);
+  rmSync(installation.layout.root, { recursive: true });
 });

@@ -5,7 +5,8 @@ import { NestFactory } from '@nestjs/core';
 import { PickType } from '@nestjs/swagger';
 import { PersistenceModule } from '@safeguard/persistence';
 import { loadConfig, PlatformModule, Seal } from '@safeguard/platform';
-import { IssuerConfig, sealOf } from '../issuer.config.js';
+import { sealOf } from '../issuer-seal.js';
+import { IssuerConfig } from '../issuer.config.js';
 import { OperatorLinks } from './operator-link.service.js';
 import { staffRoles } from './staff.config.js';
 

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { DataSource } from 'typeorm';
 import { IssuerWorld } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
-import { sealOf } from '../issuer.config.js';
+import { sealOf } from '../issuer-seal.js';
 import { OperatorLinks } from './operator-link.service.js';
 import { staffRoles } from './staff.config.js';
 
@@ -49,7 +49,7 @@ describe('staff with built-in accounts', () => {
       headers: { authorization: `Bearer ${token}`, 'idempotency-key': randomUUID(), ...(body && { 'content-type': 'application/json' }) },
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
     });
-    return { ...((await response.json()) as Record<string, never>), status: response.status } as Record<string, never>;
+    return { ...((await response.json()) as Record<string, never>), status: response.status } as Record<string, unknown>;
   }
   async function invite(token: string, organisation: string, ...roles: string[]) {
     const email = `${randomUUID()}@staff.example`;
