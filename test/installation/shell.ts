@@ -8,7 +8,8 @@ import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { shellBlocksOf } from '../docs/markdown.js';
 
 const DOCUMENTED = shellBlocksOf(readFileSync('docs/operations/install.md', 'utf8')).flatMap((block) => block.split('\n'));
-const OF_THE_TEST_RUN = /^(?:TEST_|JEST_|SAFEGUARD_DATA$|NODE_OPTIONS$|NODE_ENV$|DATABASE_URL$|AMQP_URL$|OIDC_ISSUERS$|npm_(?!config_)|npm_config_local_prefix$)/;
+const OF_THE_TEST_RUN =
+  /^(?:TEST_|JEST_|SAFEGUARD_DATA$|NODE_OPTIONS$|NODE_ENV$|DATABASE_URL$|AMQP_URL$|OIDC_ISSUERS$|npm_(?!config_)|npm_config_local_prefix$)/;
 
 /** Returns the command, and fails if the installation page does not give it in these words. */
 export function documented(command: string): string {
@@ -36,8 +37,15 @@ export class Shell {
   private spawn(command: string, input: readonly string[] = []) {
     const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THE_TEST_RUN.test(name)));
     // If the package is missing, npx must fail rather than fetch another of that name.
-    const env = { ...inherited, npm_config_yes: 'false',
-      npm_config_update_notifier: 'false', NO_COLOR: '1', LOG_LEVEL: 'warn', SAFEGUARD_DEMO_CASES: 'false', ...this.env };
+    const env = {
+      ...inherited,
+      npm_config_yes: 'false',
+      npm_config_update_notifier: 'false',
+      NO_COLOR: '1',
+      LOG_LEVEL: 'warn',
+      SAFEGUARD_DEMO_CASES: 'false',
+      ...this.env,
+    };
     const child = spawn('sh', ['-c', command], { cwd: this.folder, env });
     child.stdin.end(input.map((line) => `${line}\n`).join(''));
     const running = { child, output: '', closed: once(child, 'close') };

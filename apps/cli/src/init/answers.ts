@@ -1,4 +1,3 @@
-import { isIP } from 'node:net';
 import { COUNTRIES } from '@safeguard/contracts';
 import { isLoopback } from '../network.js';
 
@@ -24,7 +23,7 @@ export type Reader = (text: string) => string;
 function webAddress(text: string): string {
   const url = URL.canParse(text) && /^https?:\/\//i.test(text) ? new URL(text) : undefined;
   if (url?.href !== `${url?.origin ?? ''}/`) throw new Error('Give an address without a path, such as https://safeguard.example.org.');
-  if (isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0) throw new Error('Use a host name. Passkeys do not work with an IP address.');
+  if (/^(?:[\d.]+|\[.*\])$/.test(url.hostname)) throw new Error('Use a host name. Passkeys do not work with an IP address.');
   if (url.protocol === 'http:' && (!isLoopback(url) || url.port === ''))
     throw new Error('Use https. Plain http works only on this machine, with a port, such as http://localhost:8080.');
   return url.origin;

@@ -39,7 +39,18 @@ test('two roles of one inviter do not add up to an account that mixes them', () 
 });
 
 test('without staff organisations, nobody gives a role that decides, oversees or runs the system', () => {
-  const powerful = ['first-responder', 'officer', 'senior-officer', 'identifier', 'monitor', 'operator', 'auditor', 'dpo', 'analyst', 'partner-liaison'];
+  const powerful = [
+    'first-responder',
+    'officer',
+    'senior-officer',
+    'identifier',
+    'monitor',
+    'operator',
+    'auditor',
+    'dpo',
+    'analyst',
+    'partner-liaison',
+  ];
   expect(ROLES.filter((role) => !(INVITED_ROLES as readonly string[]).includes(role)).sort()).toEqual([...powerful].sort());
   for (const inviter of ROLES)
     for (const role of powerful)
