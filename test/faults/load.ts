@@ -31,15 +31,18 @@ async function machineToken(system: RunningSystem): Promise<string> {
   return ((await response.json()) as { access_token: string }).access_token;
 }
 
-/** Registers `count` cases under `name`, repeating what is not answered; calls `onDone` after each with how many are in. */
-export async function register(system: RunningSystem, name: string, count: number, onDone: (done: number) => void): Promise<void> {
+/**
+ * Registers `count` cases under `name`, repeating what is not answered; calls `onDone` after each with how many are in. Several
+ * `gateways` are used in turn, as by a load balancer.
+ */
+export async function register(system: RunningSystem, name: string, count: number, onDone: (done: number) => void, gateways: readonly string[] = [system.address]): Promise<void> {
   const token = await machineToken(system);
   let next = 0;
   let done = 0;
   const one = async (index: number): Promise<void> => {
     const [key, body, until] = [randomUUID(), completeFile(`${name}-${String(index)}`), Date.now() + TRY_FOR_MS];
-    for (;;) {
-      const response = await fetch(`${system.address}/api/returns`, {
+    for (let turn = index; ; turn += 1) {
+      const response = await fetch(`${gateways[turn % gateways.length] ?? ''}/api/returns`, {
         method: 'POST',
         headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json', 'idempotency-key': key },
         body,

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { REPOSITORY } from '#local/install.mjs';
+import { addBackupCommands } from './backup/backup.command.js';
+import { addResendCommand } from './broker/resend.command.js';
 import { addDemoCommands } from './demonstration/demo.command.js';
 import { addDoctorCommand } from './doctor/doctor.command.js';
 import { addInitCommands } from './init/init.command.js';
@@ -26,6 +28,8 @@ addInitCommands(program);
 addStartCommand(program);
 addDoctorCommand(program);
 addDemoCommands(program);
+addBackupCommands(program);
+addResendCommand(program);
 addToolCommands(program);
 
 /** Node reads NODE_EXTRA_CA_CERTS only at its start, so a value from the settings file needs a new process. `start` passes it on itself. */

@@ -27,6 +27,9 @@ export function startBroker(options: {
   onProgress?: (text: string) => void;
   /** Fail instead of taking another port: for a restart under the address others know. */
   samePort?: boolean;
+  /** For a cluster: this node's name, and the control of the first node. */
+  node?: string;
+  joins?: BrokerControl;
 }): Promise<Broker>;
 export function endLeftoverBroker(dataDir: string): Promise<void>;
 export function testControl(env?: NodeJS.ProcessEnv): BrokerControl;

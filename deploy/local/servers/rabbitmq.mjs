@@ -15,10 +15,10 @@ const run = promisify(execFile);
 const NODE = 'rabbit@localhost';
 
 /** Enough to reach a node without its management plugin; plain data, so that it travels in TEST_RABBIT_CONTROL. */
-const controlOf = (programs, dataDir, epmdPort, user) => ({
+const controlOf = (programs, dataDir, epmdPort, user, node) => ({
   erlCall: programs.erlCall,
   erlangBin: programs.erlangBin,
-  node: NODE,
+  node,
   home: dataDir,
   epmdPort,
   user,
@@ -84,7 +84,7 @@ async function managementCall({ managementUrl }, method, name) {
 export const healLeaderlessQueues = (control) =>
   evaluate(control, '[ra:trigger_election({N, node()}) || {N, S} <- ets:tab2list(ra_state), S =:= follower].');
 
-function configuration(dataDir, user, password) {
+function configuration(dataDir, user, password, node, joins) {
   mkdirSync(dirname(dataDir), { recursive: true }); // its mode is not ours to close: others may live there
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   mkdirSync(join(dataDir, 'log'), { recursive: true });
@@ -102,10 +102,12 @@ function configuration(dataDir, user, password) {
       'log.file.level = info',
       'log.file.rotation.size = 10485760',
       'log.file.rotation.count = 3',
+      ...(joins ? [joins.node, node].map((each, index) => `cluster_formation.classic_config.nodes.${index + 1} = ${each}`) : []),
       '',
     ].join('\n'),
   );
-  makeKey(join(dataDir, '.erlang.cookie'), () => randomBytes(16).toString('hex').toUpperCase(), 0o400);
+  const cookie = () => (joins ? readFileSync(join(joins.home, '.erlang.cookie'), 'utf8') : randomBytes(16).toString('hex').toUpperCase());
+  makeKey(join(dataDir, '.erlang.cookie'), cookie, 0o400);
 }
 
 /** The broker reads every plugin it is shown, enabled or not, and from then on looks among them first for each module. It needs only itself. */
@@ -119,7 +121,7 @@ function hidePlugins({ application }, dataDir) {
 /** Among the arguments of the broker of this folder. */
 const markOf = (dataDir) => `-safeguard ${dataDir.replaceAll(/[^\w./-]/g, '_')}`;
 
-function environment(programs, dataDir, ports) {
+function environment(programs, dataDir, ports, node) {
   const file = (name) => join(dataDir, name);
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(RABBITMQ_|ERL_|NOTIFY_SOCKET)/.test(name)));
   return {
@@ -131,7 +133,7 @@ function environment(programs, dataDir, ports) {
     ERL_EPMD_PORT: String(ports.epmd),
     ERL_EPMD_ADDRESS: '127.0.0.1',
     ERL_FLAGS: programs.largestLibraries.map((folder) => `-pa "${folder}"`).join(' '),
-    RABBITMQ_NODENAME: NODE,
+    RABBITMQ_NODENAME: node,
     RABBITMQ_NODE_IP_ADDRESS: '127.0.0.1',
     RABBITMQ_NODE_PORT: String(ports.amqp),
     RABBITMQ_DIST_PORT: String(ports.dist),
@@ -187,18 +189,19 @@ export async function endLeftoverBroker(dataDir) {
 /**
  * Starts a broker in `dataDir` (made when missing) and resolves when it takes connections.
  * `amqpPort` is taken when free, else another one (`samePort`: else it fails). stop() is clean, kill() is a crash.
+ * To form a cluster, give each further `node` a name and the control of the first as `joins`. They all use the first one's epmd.
  */
-export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'guest', password = 'guest', samePort = false, onProgress }) {
+export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'guest', password = 'guest', samePort = false, onProgress, node = NODE, joins }) {
   const programs = await brokerPrograms({ onProgress });
   await endLeftoverBroker(dataDir);
-  configuration(dataDir, user, password);
+  configuration(dataDir, user, password, node, joins);
   hidePlugins(programs, dataDir);
   const ports = {
     amqp: await (samePort ? claimThisPort : claimPort)(amqpPort),
     dist: await claimPort(),
-    epmd: await claimPort(epmdPort),
+    epmd: joins?.epmdPort ?? (await claimPort(epmdPort)),
   };
-  const env = environment(programs, dataDir, ports);
+  const env = environment(programs, dataDir, ports, node);
   const output = openSync(join(dataDir, 'log', 'start.log'), 'a');
   const options = { env, cwd: dataDir, stdio: ['ignore', output, output], detached: true }; // detached: Ctrl-C is ours to hand on
   const epmd = spawnServer('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1'], options);
@@ -223,7 +226,7 @@ export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'gue
     process: vm,
     port: ports.amqp,
     url: `amqp://${user}:${password}@127.0.0.1:${ports.amqp}`,
-    control: controlOf(programs, dataDir, ports.epmd, user),
+    control: controlOf(programs, dataDir, ports.epmd, user, node),
     ended: ended(vm),
     stop,
     async kill() {

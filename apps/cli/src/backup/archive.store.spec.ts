@@ -1,0 +1,79 @@
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { membersOf, verifyArchive, writeArchive } from './archive.store.js';
+import { createBackupKey, readBackupKey } from './backup-key.store.js';
+import type { BackupKey } from './backup-key.store.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'safeguard-archive-'));
+const description = { kind: 'data', createdAt: '2027-01-02T03:04:05.678Z', postgres: 15 } as const;
+const contents = { first: Buffer.from('Voltolini '.repeat(20_000)), second: randomBytes(70_000) };
+let key: BackupKey;
+let archive: string;
+
+async function newKey(name: string) {
+  await createBackupKey(join(folder, name));
+  return readBackupKey(join(folder, name));
+}
+
+function copyOf(bytes: Buffer | string) {
+  const file = join(folder, 'copy');
+  writeFileSync(file, bytes);
+  return file;
+}
+
+beforeAll(async () => {
+  key = await newKey('backup.key');
+  const members = { first: () => Readable.from([contents.first]), second: () => Readable.from([contents.second]) };
+  archive = await writeArchive(join(folder, 'data'), description, members, key);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('members come back as they were, and the file shows none of them', async () => {
+  const read = {};
+  for await (const [name, content] of membersOf(archive, key, (each) => each in contents)) read[name] = await buffer(content);
+  expect(read).toEqual(contents);
+  expect(readFileSync(archive).includes('Voltolini')).toBe(false);
+  expect(readdirSync(join(folder, 'data'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
+});
+
+test('a member that fails halfway leaves no archive', async () => {
+  async function* failing() {
+    yield contents.first;
+    throw new Error('pg_dump failed');
+  }
+  await expect(writeArchive(join(folder, 'failed'), description, { failing }, key)).rejects.toThrow('pg_dump failed');
+  expect(readdirSync(join(folder, 'failed'))).toEqual([]);
+});
+
+test('a wrong key, the wrong kind of archive and a missing file are each named', async () => {
+  await expect(verifyArchive(archive, 'data', await newKey('other.key'))).rejects.toThrow(/other\.key does not open .*--backup-key/);
+  await expect(verifyArchive(archive, 'keys', key)).rejects.toThrow('holds the data');
+  await expect(verifyArchive(join(folder, 'absent.tar'), 'data', key)).rejects.toThrow(/Cannot read the archive .*ENOENT/);
+});
+
+const flipped = (at: (bytes: Buffer) => number) => (bytes: Buffer) => {
+  bytes[at(bytes)] ^= 1;
+  return bytes;
+};
+
+test.each([
+  ['has a changed byte in a member', flipped(() => 100_000)],
+  ['has a changed byte in a header', flipped((bytes) => bytes.indexOf('second.age') + 1)],
+  ['is cut off within a member', (bytes: Buffer) => bytes.subarray(0, 150_000)],
+  ['is cut off between members', (bytes: Buffer) => bytes.subarray(0, bytes.indexOf('second.age'))],
+  ['is empty', () => ''],
+  ['is some other file', () => 'name,birth date\r\n'.repeat(100)],
+])('an archive that %s is reported as damaged', async (_, damage) => {
+  await expect(verifyArchive(copyOf(damage(readFileSync(archive))), 'data', key)).rejects.toThrow('is damaged or is not a backup archive');
+});
+
+test('a key is read however it was saved, and an incomplete one is refused without being shown', async () => {
+  const text = `\ufeff${readFileSync(key.file, 'utf8').replaceAll('\n', '\r\n')}`;
+  for (const saved of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+    expect((await readBackupKey(copyOf(saved))).identity).toBe(key.identity);
+  await expect(readBackupKey(copyOf(key.identity.slice(0, -1)))).rejects.toThrow(/is not a backup key.*AGE-SECRET-KEY-\.$/);
+});

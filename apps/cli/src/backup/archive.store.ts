@@ -1,0 +1,171 @@
+/** An archive is a plain tar file of members that are each encrypted with age, so that nothing unencrypted is written to disk. */
+import { createHash } from 'node:crypto';
+import type { Hash } from 'node:crypto';
+import { createReadStream, createWriteStream } from 'node:fs';
+import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { json } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { ReadableStream } from 'node:stream/web';
+import { Decrypter, Encrypter } from 'age-encryption';
+import { create, extract, Parser } from 'tar';
+import type { ReadEntry } from 'tar';
+import type { BackupKey } from './backup-key.store.js';
+
+const FORMAT = 1;
+export const MANIFEST = 'manifest.json';
+const UNFINISHED = '.unfinished-';
+const UNFINISHED_FOR_MS = 24 * 3_600_000;
+
+export type Content = AsyncIterable<Uint8Array>;
+/** Each is called when its turn comes. */
+export type Members = Readonly<Record<string, () => Content>>;
+
+export interface Description {
+  readonly kind: 'data' | 'keys';
+  readonly createdAt: string;
+  /** The major version of the `pg_dump` that wrote the dumps. */
+  readonly postgres: number;
+}
+
+export interface Manifest extends Description {
+  readonly format: number;
+  readonly sha256: Readonly<Record<string, string>>;
+}
+
+class WrongKey extends Error {}
+
+/** Names sort by time. */
+const nameOf = ({ kind, createdAt }: Description): string => `return-safeguard-${kind}-${createdAt.replaceAll(/[-:]|\.\d+/g, '')}.tar`;
+
+/** The key archives in a folder, oldest first. */
+export async function keyArchivesIn(folder: string): Promise<string[]> {
+  const names = (await readdir(folder)).filter((name) => /^return-safeguard-keys-\d{8}T\d{6}Z\.tar$/.test(name));
+  return names.sort().map((name) => join(folder, name));
+}
+
+export const packed = (folder: string, paths: string[]): Content => create({ cwd: folder, follow: true, strict: true }, paths);
+
+export function unpack(content: Content, folder: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const target = extract({ cwd: folder, strict: true, preserveOwner: false });
+    target.on('error', reject);
+    target.on('close', resolve);
+    Readable.from(content).on('error', reject).pipe(target);
+  });
+}
+
+async function* hashed(content: Content, hash: Hash): Content {
+  for await (const chunk of content) {
+    hash.update(chunk);
+    yield chunk;
+  }
+}
+
+/** Returns the digest of the unencrypted content. */
+async function encryptTo(file: string, content: Content, { recipient }: BackupKey): Promise<string> {
+  const hash = createHash('sha256');
+  const encrypter = new Encrypter();
+  encrypter.addRecipient(recipient);
+  const encrypted = await encrypter.encrypt(ReadableStream.from(hashed(content, hash)));
+  await pipeline(encrypted, createWriteStream(file, { mode: 0o600 }));
+  return hash.digest('hex');
+}
+
+/** A killed backup leaves its working folder behind, and that may hold keys. */
+async function removeUnfinished(folder: string): Promise<void> {
+  for (const name of (await readdir(folder)).filter((each) => each.startsWith(UNFINISHED))) {
+    const path = join(folder, name);
+    if ((await stat(path)).mtimeMs < Date.now() - UNFINISHED_FOR_MS) await rm(path, { recursive: true, force: true });
+  }
+}
+
+/** Writes an archive into `folder` and returns its path. It gets its name only after it has been read back and verified. */
+export async function writeArchive(folder: string, description: Description, members: Members, key: BackupKey): Promise<string> {
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await removeUnfinished(folder);
+  const working = await mkdtemp(join(folder, UNFINISHED));
+  try {
+    const sha256: Record<string, string> = {};
+    for (const [name, content] of Object.entries(members)) sha256[name] = await encryptTo(join(working, `${name}.age`), content(), key);
+    const manifest: Manifest = { format: FORMAT, ...description, sha256 };
+    await encryptTo(join(working, `${MANIFEST}.age`), Readable.from([Buffer.from(JSON.stringify(manifest))]), key);
+    const archive = join(working, nameOf(description));
+    const names = [MANIFEST, ...Object.keys(members)].map((name) => `${name}.age`);
+    await pipeline(Readable.from(packed(working, names)), createWriteStream(archive, { mode: 0o600, flush: true }));
+    await verifyArchive(archive, description.kind, key);
+    await rename(archive, join(folder, nameOf(description)));
+    return join(folder, nameOf(description));
+  } finally {
+    await rm(working, { recursive: true, force: true });
+  }
+}
+
+async function decrypted(entry: ReadEntry, key: BackupKey): Promise<Content> {
+  const decrypter = new Decrypter();
+  decrypter.addIdentity(key.identity);
+  return decrypter.decrypt(ReadableStream.from<Uint8Array>(entry)).catch((cause: unknown) => {
+    throw (cause as Error).message.includes('no identity matched') ? new WrongKey() : cause;
+  });
+}
+
+/** The wanted members, decrypted and in their order. Read each to its end before taking the next. */
+export async function* membersOf(file: string, key: BackupKey, isWanted: (name: string) => boolean): AsyncGenerator<readonly [string, Content]> {
+  const entries = new PassThrough({ objectMode: true }).on('error', () => undefined); // The loop below rejects with it.
+  const parser = new Parser({ strict: true, onReadEntry: (entry) => entries.write(entry) });
+  parser.on('error', (error: Error) => entries.destroy(error));
+  parser.on('end', () => entries.end());
+  const source = createReadStream(file).on('error', (error) => {
+    entries.destroy(error);
+    parser.end();
+  });
+  source.pipe(parser);
+  try {
+    for await (const entry of entries as AsyncIterable<ReadEntry>) {
+      const name = entry.path.replace(/\.age$/, '');
+      if (isWanted(name)) yield [name, await decrypted(entry, key)];
+      else entry.resume();
+    }
+  } finally {
+    source.destroy();
+  }
+}
+
+function explained(cause: unknown, file: string, key: BackupKey): Error {
+  if (cause instanceof WrongKey)
+    return new Error(`${key.file} does not open ${file}. Name the key that made this backup with --backup-key.`);
+  const { syscall, message } = cause as NodeJS.ErrnoException;
+  if (syscall !== undefined) return new Error(`Cannot read the archive ${file}: ${message}`, { cause });
+  return new Error(`${file} is damaged or is not a backup archive (${message}). Use another copy or an earlier backup.`, { cause });
+}
+
+export async function readManifest(file: string, key: BackupKey): Promise<Manifest> {
+  try {
+    for await (const [, content] of membersOf(file, key, (name) => name === MANIFEST)) return (await json(content)) as Manifest;
+    throw new Error('it has no manifest');
+  } catch (cause) {
+    throw explained(cause, file, key);
+  }
+}
+
+/** Decrypts the whole archive, and compares every member with the manifest. */
+export async function verifyArchive(file: string, kind: Description['kind'], key: BackupKey): Promise<Manifest> {
+  const manifest = await readManifest(file, key);
+  if (manifest.format > FORMAT) throw new Error(`${file} was made by a newer version of Return Safeguard. Restore it with that version.`);
+  if (manifest.kind !== kind) throw new Error(`${file} holds the ${manifest.kind}. Name the archive that holds the ${kind}.`);
+  try {
+    const missing = new Set(Object.keys(manifest.sha256));
+    for await (const [name, content] of membersOf(file, key, (each) => each !== MANIFEST)) {
+      const hash = createHash('sha256');
+      for await (const chunk of content) hash.update(chunk);
+      if (hash.digest('hex') !== manifest.sha256[name]) throw new Error(`${name} differs from the manifest`);
+      missing.delete(name);
+    }
+    if (missing.size > 0) throw new Error(`it lacks ${[...missing].join(', ')}`);
+    return manifest;
+  } catch (cause) {
+    // The key has opened the manifest, so it is not to blame.
+    throw explained(cause instanceof WrongKey ? new Error('a member cannot be decrypted') : cause, file, key);
+  }
+}

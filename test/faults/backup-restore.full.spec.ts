@@ -1,0 +1,184 @@
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { baselineEvidence, baselineFacts, baselineWindow, until } from '@safeguard/testing';
+import pg from 'pg';
+import { writeArchive } from '../../apps/cli/src/backup/archive.store.js';
+import { readBackupKey } from '../../apps/cli/src/backup/backup-key.store.js';
+import { DATABASES } from '../../deploy/local/runtime/services.mjs';
+import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
+import { register, tally } from './load.js';
+import { RunningSystem } from './running-system.js';
+
+const DOCUMENT = `%PDF-1.7\n% Medical certificate of an invented person\n${' '.repeat(1_000)}%%EOF\n`;
+const IDENTITY = { names: [{ given: 'Invented', family: 'Voltolini' }], birthDate: '2001-05-06' };
+const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'gateway', 'issuer'];
+
+// The tests share one installation and run in order.
+describe('backup and restore', () => {
+  const outside = mkdtempSync(join(tmpdir(), 'safeguard-backups-'));
+  const keyCopy = join(outside, 'backup.key');
+  const restored = mkdtempSync(join(tmpdir(), 'safeguard-restored-'));
+  const archives = (kind: string) => readdirSync(join(outside, kind)).map((name) => join(outside, kind, name));
+  const restoreInto = (folder: string, env = {}) => command(folder, ['restore', archives('data')[0], '--backup-key', keyCopy], env);
+  let system: RunningSystem;
+  let stored: { caseRef: string; fileId: string; approved: string };
+
+  async function command(folder: string, args: string[], env = {}) {
+    const child = spawn(process.execPath, ['deploy/local/return-safeguard.mjs', ...args], {
+      env: { PATH: process.env['PATH'], HOME: process.env['HOME'], SAFEGUARD_DATA: folder, ...env },
+    });
+    const [[status], stdout, stderr] = await Promise.all([once(child, 'exit'), text(child.stdout), text(child.stderr)]);
+    return { status, output: stdout + stderr };
+  }
+  const succeeded = (output: string) => ({ status: 0, output: expect.stringContaining(output) });
+  const refused = (output: string) => ({ status: 1, output: expect.stringContaining(output) });
+
+  async function call(user: string, path: string, body?: object | string, headers = {}) {
+    const authorization = `Bearer ${await system.token(user)}`;
+    const response = await fetch(`${system.address}/api/${path}`, {
+      headers: { authorization, 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...headers },
+      ...(body === undefined ? {} : { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) }),
+    });
+    const content = await response.text();
+    if (!response.ok) throw new Error(`${path}: ${content}`);
+    return response.headers.get('content-type')?.includes('json') ? JSON.parse(content) : content;
+  }
+
+  async function rows(url: string, sql: string) {
+    const client = new pg.Client({ connectionString: url });
+    await client.connect();
+    return (await client.query(sql).finally(() => client.end())).rows;
+  }
+
+  function registration() {
+    const today = new Date().toISOString().slice(0, 10);
+    return {
+      facts: baselineFacts({ destinationCountry: 'AL', destinationRegion: 'AL-11', languages: ['sq'] }),
+      persons: [{ role: 'principal', ageBand: '21-29', identity: IDENTITY }],
+      evidence: baselineEvidence(today),
+      travelWindow: baselineWindow(today),
+    };
+  }
+
+  beforeAll(async () => {
+    system = await RunningSystem.start({ env: { REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '5000' } });
+    await system.ready();
+    expect(await command(system.folder, ['demo'])).toMatchObject({ status: 0 });
+    const [{ approved }] = await rows(
+      system.databaseUrl('safeguard_intake'),
+      `SELECT case_ref AS approved FROM planned_return WHERE state = 'approved'`,
+    );
+    const { caseRef } = await call('olga.officer', 'returns', registration());
+    const pdf = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="certificate.pdf"' };
+    stored = { caseRef, approved, fileId: (await call('olga.officer', `returns/${caseRef}/files`, DOCUMENT, pdf)).fileId };
+    writeFileSync(join(system.folder, 'settings.env'), 'REINTEGRATION_PARTNER_DEMONSTRATION_PLACES=5000\n');
+  }, 600_000);
+
+  afterAll(async () => {
+    await system?.remove();
+    for (const path of [outside, dataFolder(join(restored, 'postgres')), restored]) rmSync(path, { recursive: true, force: true });
+  });
+
+  test('a backup of a running installation is taken while cases are registered', async () => {
+    const backup = command(system.folder, ['backup', outside]);
+    let isWriting = true;
+    void backup.then(() => (isWriting = false));
+    for (let round = 0; isWriting && !existsSync(join(outside, 'keys')); round += 1) await register(system, `load-${round}`, 4, () => undefined);
+    expect(await backup).toEqual(succeeded('Copy it off this machine'));
+    expect([archives('data').length, archives('keys').length]).toEqual([1, 1]);
+    const { finishedAt } = JSON.parse(readFileSync(join(system.folder, 'last-backup.json'), 'utf8'));
+    expect(Date.parse(finishedAt)).toBeGreaterThan(Date.now() - 3_600_000);
+    copyFileSync(join(system.folder, 'secrets/backup.key'), keyCopy);
+  });
+
+  test('`resend` finds the running installation', async () => {
+    expect(await command(system.folder, ['resend'])).toEqual(succeeded('Every service is sending'));
+  });
+
+  test('restoring refuses a running installation, a folder with data, and a missing key', async () => {
+    expect(await restoreInto(system.folder)).toEqual(refused('is running'));
+    await system.stop();
+    expect(await restoreInto(system.folder)).toEqual(refused('The data folder is not empty'));
+    expect(await command(restored, ['restore', archives('data')[0]])).toEqual(refused('--backup-key'));
+    expect(readdirSync(restored)).toEqual([]);
+  });
+
+  test('the installation is destroyed, and restored into an empty folder', async () => {
+    await system.remove();
+    expect(await restoreInto(restored)).toEqual(succeeded('Now run "return-safeguard start"'));
+    expect(readFileSync(join(restored, 'settings.env'), 'utf8')).toContain('PLACES=5000');
+    system = await RunningSystem.start({ folder: restored });
+    await system.ready();
+  }, 600_000);
+
+  test('identities and files open', async () => {
+    const { caseRef, fileId } = stored;
+    const { persons } = await call('olga.officer', `returns/${caseRef}/identity?purpose=safeguard-review`);
+    expect(persons).toMatchObject([{ identity: IDENTITY }]);
+    expect(await call('olga.officer', `returns/${caseRef}/files/${fileId}?purpose=safeguard-review`)).toBe(DOCUMENT);
+  });
+
+  test('the approval is suspended', async () => {
+    await until(async () => (await call('olga.officer', `returns/${stored.approved}`)).state === 'suspended');
+  });
+
+  test('the services agree on every case that was being registered', async () => {
+    const once = { reviewedOtherThanOnce: 0, askedOtherThanOnce: 0, onTheWay: 0, unsent: 0, deadLetters: 0 };
+    const agree = async () => Object.entries(await tally(system, 'load')).every(([name, count]) => !(name in once) || count === 0);
+    await until(agree, 60_000).catch(() => undefined);
+    const { returns, ...rest } = await tally(system, 'load');
+    expect(rest).toMatchObject(once);
+    expect(returns).toBeGreaterThan(0);
+    const reviewed = await rows(system.databaseUrl('safeguard_country_risk'), 'SELECT DISTINCT case_ref FROM risk_review');
+    expect(await rows(system.databaseUrl('safeguard_intake'), 'SELECT case_ref FROM planned_return')).toEqual(expect.arrayContaining(reviewed));
+  });
+
+  test('the blind index is rebuilt, so a new case is linked to a restored one', async () => {
+    const { caseRef } = await call('olga.officer', 'returns', registration());
+    expect((await call('olga.officer', `returns/${caseRef}/identity-matches`)).items).toMatchObject([{ otherCaseRef: stored.caseRef }]);
+  });
+
+  test.each(LOGS)('the audit log of %s verifies', async (service) => {
+    const { keys } = await call('mona.monitor', `audit/${service}/checkpoints`);
+    const database = system.databaseUrl(`safeguard_${service.replaceAll('-', '_')}`);
+    expect(await command(restored, ['audit', 'verify', '--database', database, '--key', keys[0]])).toMatchObject({ status: 0 });
+  });
+
+  test('a stopped installation is backed up with the same key, and expired key archives are deleted', async () => {
+    await system.stop();
+    const createdAt = new Date(Date.now() - 8 * 86_400_000).toISOString();
+    const expired = await writeArchive(join(outside, 'keys'), { kind: 'keys', createdAt, postgres: 15 }, {}, await readBackupKey(keyCopy));
+    const withOldKeys = ['restore', archives('data')[0], '--keys-from', expired, '--check'];
+    expect(await command(restored, withOldKeys)).toEqual(refused('older than the data'));
+    expect(await command(restored, ['backup', outside])).toEqual(succeeded(`Deleted the expired key archive ${expired}`));
+    expect([archives('data').length, archives('keys').length]).toEqual([2, 2]);
+    expect(await command(restored, ['restore', archives('data')[0], '--check'])).toEqual(succeeded(basename(archives('keys')[1])));
+  });
+
+  test('on another server no superuser is needed, the blind indexes stay out, and existing databases are not overwritten', async () => {
+    const folders = [1, 2].map((number) => join(outside, `installation-${number}`));
+    const server = await startPostgres({ dataDir: join(outside, 'postgres'), password: newPassword(), durable: false });
+    try {
+      await rows(server.url, `CREATE ROLE provisioner LOGIN CREATEDB CREATEROLE PASSWORD 'invented'`);
+      const env = { DATABASE_URL: `postgres://provisioner:invented@127.0.0.1:${server.port}/postgres` };
+      expect(await restoreInto(folders[0], env)).toEqual(succeeded('Now run'));
+      expect(await restoreInto(folders[1], env)).toEqual(refused('Rename or drop those databases'));
+      expect(await command(folders[0], ['backup', join(outside, 'second')], env)).toEqual(succeeded('verified'));
+
+      const intake = server.url.replace(/postgres$/, 'safeguard_intake');
+      const omitted = await rows(intake, `SELECT tablename FROM pg_tables WHERE tablename ~ '_token$|^idempotency_key$'`);
+      expect(omitted.length).toBeGreaterThan(1);
+      for (const { tablename } of omitted) expect([tablename, await rows(intake, `SELECT FROM ${tablename}`)]).toEqual([tablename, []]);
+      expect(await rows(intake, 'SELECT FROM person_identity')).not.toEqual([]);
+      expect(await rows(server.url, `SELECT FROM pg_database WHERE datname LIKE 'safeguard%'`)).toHaveLength(DATABASES.length);
+    } finally {
+      await server.stop();
+      rmSync(server.dataDir, { recursive: true, force: true });
+    }
+  });
+});
