@@ -7,7 +7,7 @@ import { filesIn } from './repository-files.js';
 const CONNECTIONS: Readonly<Record<string, string>> = {
   DATABASE_URL:
     'Connection as the service’s own role: `intake_acts`, `country_risk_app`, `reintegration_partner_app`, `notification_app`, `gateway_app` or `issuer_app`.',
-  AMQP_URL: 'Connection to RabbitMQ. The issuer does not use it.',
+  AMQP_URL: 'Connection to RabbitMQ. `?failover=host:port,host:port` names further cluster nodes. The issuer does not use it.',
   OIDC_ISSUERS: 'JSON list of [trusted issuers](../../operations/sign-in.md).',
 };
 
