@@ -52,7 +52,11 @@ describe('backup and restore', () => {
   async function rows(url: string, sql: string) {
     const client = new pg.Client({ connectionString: url });
     await client.connect();
-    return (await client.query(sql).finally(() => client.end())).rows;
+    try {
+      return (await client.query(sql)).rows;
+    } finally {
+      await client.end();
+    }
   }
 
   function registration() {
@@ -80,15 +84,16 @@ describe('backup and restore', () => {
   }, 600_000);
 
   afterAll(async () => {
-    await system?.remove();
+    await (system as RunningSystem | undefined)?.remove();
     for (const path of [outside, dataFolder(join(restored, 'postgres')), restored]) rmSync(path, { recursive: true, force: true });
   });
 
   test('a backup of a running installation is taken while cases are registered', async () => {
     const backup = command(system.folder, ['backup', outside]);
-    let isWriting = true;
-    void backup.then(() => (isWriting = false));
-    for (let round = 0; isWriting && !existsSync(join(outside, 'keys')); round += 1) await register(system, `load-${round}`, 4, () => undefined);
+    const progress = { hasEnded: false };
+    void backup.then(() => (progress.hasEnded = true));
+    // The folder appears once the snapshots are taken.
+    for (let round = 0; !progress.hasEnded && !existsSync(join(outside, 'keys')); round += 1) await register(system, `load-${round}`, 4, () => undefined);
     expect(await backup).toEqual(succeeded('Copy it off this machine'));
     expect([archives('data').length, archives('keys').length]).toEqual([1, 1]);
     const { finishedAt } = JSON.parse(readFileSync(join(system.folder, 'last-backup.json'), 'utf8'));

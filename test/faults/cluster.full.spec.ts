@@ -28,8 +28,8 @@ beforeAll(async () => {
 }, 900_000);
 
 afterAll(async () => {
-  await Promise.all(Object.values(replicas ?? {}).map((replica) => stopChild(replica.process)));
-  await system?.remove();
+  await Promise.all(Object.values((replicas as typeof replicas | undefined) ?? {}).map((replica) => stopChild(replica.process)));
+  await (system as RunningSystem | undefined)?.remove();
   for (const node of nodes.reverse()) await node.kill();
   rmSync(folder, { recursive: true, force: true });
 });

@@ -42,7 +42,7 @@ test('members come back as they were, and the file shows none of them', async ()
 
 test('a member that fails halfway leaves no archive', async () => {
   async function* failing() {
-    yield contents.first;
+    yield await Promise.resolve(contents.first);
     throw new Error('pg_dump failed');
   }
   await expect(writeArchive(join(folder, 'failed'), description, { failing }, key)).rejects.toThrow('pg_dump failed');
