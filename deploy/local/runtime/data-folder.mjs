@@ -179,7 +179,7 @@ export function refuseMovedFolder(layout, env) {
   const madeIn = config && /data_dir =>\s+"([\w /.@+-]+)\/rabbitmq\/mnesia\//.exec(readFileSync(config, 'utf8'))?.[1];
   if (!madeIn || (existsSync(madeIn) && realpathSync(madeIn) === realpathSync(layout.root))) return;
   throw new MovedFolder(
-    `The data folder was made at ${madeIn}, and the queues of its broker work only there. Move it back, or, if no message waited ` +
-      `when it last ran, delete ${layout.rabbitmq} ("After losing the broker" in docs/operations/incidents.md).`,
+    `The data folder was made at ${madeIn}, and the queues of its broker work only there. Move it back, or ` +
+      `delete ${layout.rabbitmq} ("After losing the broker" in docs/operations/incidents.md).`,
   );
 }
