@@ -49,7 +49,9 @@ test('a snapshot waits for a message that is being handled, holds nothing later,
 });
 
 test('every blind index is left out of backups', async () => {
-  const { rows } = await from.query(`SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename ~ '_token$|^idempotency_key$'`);
+  const { rows } = await from.query(
+    `SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename ~ '_token$|^idempotency_key$'`,
+  );
   expect(rows.map(({ tablename }) => tablename).sort()).toEqual([...WITHOUT_ROWS].sort());
 });
 

@@ -3,12 +3,16 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { baselineEvidence, baselineFacts, baselineWindow, until } from '@safeguard/testing';
 import pg from 'pg';
 import { writeArchive } from '../../apps/cli/src/backup/archive.store.js';
 import { readBackupKey } from '../../apps/cli/src/backup/backup-key.store.js';
+import { checkBackupAge } from '../../apps/cli/src/doctor/backup-age.service.js';
+import { ok } from '../../apps/cli/src/doctor/finding.js';
+import { locateInstallation } from '../../apps/cli/src/installation.js';
+import { referralForm } from '../../apps/intake/test/referral-setup.js';
 import { DATABASES } from '../../deploy/local/runtime/services.mjs';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { register, tally } from './load.js';
@@ -16,6 +20,7 @@ import { RunningSystem } from './running-system.js';
 
 const DOCUMENT = `%PDF-1.7\n% Medical certificate of an invented person\n${' '.repeat(1_000)}%%EOF\n`;
 const IDENTITY = { names: [{ given: 'Invented', family: 'Voltolini' }], birthDate: '2001-05-06' };
+const SETTINGS = `REINTEGRATION_PARTNER_DEMONSTRATION_PLACES=5000\nINTAKE_REFERRAL_FOLDER=${resolve('apps/intake/test/mechanisms')}\n`;
 const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'gateway', 'issuer'];
 
 // The tests share one installation and run in order.
@@ -70,7 +75,9 @@ describe('backup and restore', () => {
   }
 
   beforeAll(async () => {
-    system = await RunningSystem.start({ env: { REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '5000' } });
+    const folder = mkdtempSync(join(tmpdir(), 'safeguard-original-'));
+    writeFileSync(join(folder, 'settings.env'), SETTINGS);
+    system = await RunningSystem.start({ folder });
     await system.ready();
     expect(await command(system.folder, ['demo'])).toMatchObject({ status: 0 });
     const [{ approved }] = await rows(
@@ -80,7 +87,6 @@ describe('backup and restore', () => {
     const { caseRef } = await call('olga.officer', 'returns', registration());
     const pdf = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="certificate.pdf"' };
     stored = { caseRef, approved, fileId: (await call('olga.officer', `returns/${caseRef}/files`, DOCUMENT, pdf)).fileId };
-    writeFileSync(join(system.folder, 'settings.env'), 'REINTEGRATION_PARTNER_DEMONSTRATION_PLACES=5000\n');
   }, 600_000);
 
   afterAll(async () => {
@@ -88,16 +94,26 @@ describe('backup and restore', () => {
     for (const path of [outside, dataFolder(join(restored, 'postgres')), restored]) rmSync(path, { recursive: true, force: true });
   });
 
+  const referralTokens = () => rows(system.databaseUrl('safeguard_intake'), 'SELECT * FROM referral_token ORDER BY token, referral_id');
+  let tokensBefore: object[];
+
+  test('a person is referred before the backup', async () => {
+    await call('fiona.responder', 'referrals', referralForm());
+    tokensBefore = await referralTokens();
+    expect(tokensBefore).not.toEqual([]);
+  });
+
   test('a backup of a running installation is taken while cases are registered', async () => {
     const backup = command(system.folder, ['backup', outside]);
     const progress = { hasEnded: false };
     void backup.then(() => (progress.hasEnded = true));
     // The folder appears once the snapshots are taken.
-    for (let round = 0; !progress.hasEnded && !existsSync(join(outside, 'keys')); round += 1) await register(system, `load-${round}`, 4, () => undefined);
+    for (let round = 0; !progress.hasEnded && !existsSync(join(outside, 'keys')); round += 1)
+      await register(system, `load-${round}`, 4, () => undefined);
     expect(await backup).toEqual(succeeded('Copy it off this machine'));
     expect([archives('data').length, archives('keys').length]).toEqual([1, 1]);
-    const { finishedAt } = JSON.parse(readFileSync(join(system.folder, 'last-backup.json'), 'utf8'));
-    expect(Date.parse(finishedAt)).toBeGreaterThan(Date.now() - 3_600_000);
+    const installation = locateInstallation({ SAFEGUARD_DATA: system.folder });
+    expect(await checkBackupAge({ ...installation, now: new Date() } as never)).toEqual([ok(expect.stringContaining('The last backup'))]);
     copyFileSync(join(system.folder, 'secrets/backup.key'), keyCopy);
   });
 
@@ -116,8 +132,9 @@ describe('backup and restore', () => {
   test('the installation is destroyed, and restored into an empty folder', async () => {
     await system.remove();
     expect(await restoreInto(restored)).toEqual(succeeded('Now run "return-safeguard start"'));
-    expect(readFileSync(join(restored, 'settings.env'), 'utf8')).toContain('PLACES=5000');
+    expect(readFileSync(join(restored, 'settings.env'), 'utf8')).toBe(SETTINGS);
     system = await RunningSystem.start({ folder: restored });
+    expect(await referralTokens()).toEqual(tokensBefore);
     await system.ready();
   }, 600_000);
 
@@ -140,7 +157,9 @@ describe('backup and restore', () => {
     expect(rest).toMatchObject(once);
     expect(returns).toBeGreaterThan(0);
     const reviewed = await rows(system.databaseUrl('safeguard_country_risk'), 'SELECT DISTINCT case_ref FROM risk_review');
-    expect(await rows(system.databaseUrl('safeguard_intake'), 'SELECT case_ref FROM planned_return')).toEqual(expect.arrayContaining(reviewed));
+    expect(await rows(system.databaseUrl('safeguard_intake'), 'SELECT case_ref FROM planned_return')).toEqual(
+      expect.arrayContaining(reviewed),
+    );
   });
 
   test('the blind index is rebuilt, so a new case is linked to a restored one', async () => {

@@ -35,7 +35,13 @@ async function machineToken(system: RunningSystem): Promise<string> {
  * Registers `count` cases under `name`, repeating what is not answered; calls `onDone` after each with how many are in. Several
  * `gateways` are used in turn, as by a load balancer.
  */
-export async function register(system: RunningSystem, name: string, count: number, onDone: (done: number) => void, gateways: readonly string[] = [system.address]): Promise<void> {
+export async function register(
+  system: RunningSystem,
+  name: string,
+  count: number,
+  onDone: (done: number) => void,
+  gateways: readonly string[] = [system.address],
+): Promise<void> {
   const token = await machineToken(system);
   let next = 0;
   let done = 0;

@@ -191,7 +191,17 @@ export async function endLeftoverBroker(dataDir) {
  * `amqpPort` is taken when free, else another one (`samePort`: else it fails). stop() is clean, kill() is a crash.
  * To form a cluster, give each further `node` a name and the control of the first as `joins`. They all use the first one's epmd.
  */
-export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'guest', password = 'guest', samePort = false, onProgress, node = NODE, joins }) {
+export async function startBroker({
+  dataDir,
+  amqpPort = 0,
+  epmdPort,
+  user = 'guest',
+  password = 'guest',
+  samePort = false,
+  onProgress,
+  node = NODE,
+  joins,
+}) {
   const programs = await brokerPrograms({ onProgress });
   await endLeftoverBroker(dataDir);
   configuration(dataDir, user, password, node, joins);

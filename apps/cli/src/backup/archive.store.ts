@@ -111,7 +111,11 @@ async function decrypted(entry: ReadEntry, key: BackupKey): Promise<Content> {
 }
 
 /** The wanted members, decrypted and in their order. Read each to its end before taking the next. */
-export async function* membersOf(file: string, key: BackupKey, isWanted: (name: string) => boolean): AsyncGenerator<readonly [string, Content]> {
+export async function* membersOf(
+  file: string,
+  key: BackupKey,
+  isWanted: (name: string) => boolean,
+): AsyncGenerator<readonly [string, Content]> {
   const entries = new PassThrough({ objectMode: true }).on('error', () => undefined); // The loop below rejects with it.
   const parser = new Parser({ strict: true, onReadEntry: (entry) => entries.write(entry) });
   parser.on('error', (error: Error) => entries.destroy(error));

@@ -29,7 +29,9 @@ async function keyFor(layout: Layout, named: string | undefined, report: Report)
   const file = named ?? defaultKeyFile(layout);
   if (named === undefined && !existsSync(file)) {
     await createBackupKey(file);
-    report(`Created the backup key ${file}.\nCopy it off this machine now, apart from the archives. Without it, no backup can be restored.`);
+    report(
+      `Created the backup key ${file}.\nCopy it off this machine now, apart from the archives. Without it, no backup can be restored.`,
+    );
   }
   return readBackupKey(file);
 }
@@ -75,13 +77,13 @@ export async function backUp(installation: Installation, folder: string, options
   const { layout } = installation;
   const key = await keyFor(layout, options.backupKey, report);
   const keysFolder = resolve(options.keysTo ?? join(folder, 'keys'));
-  await withServers(installation, async (servers) => {
+  const createdAt = await withServers(installation, async (servers) => {
     const ownerUrls = (isWanted: (database: string) => boolean): Promise<string>[] =>
       DATABASES.filter(({ database }) => isWanted(database)).map(({ roles }) => servers.roleUrl(roles[0] ?? ''));
     // The key store comes last: a key is saved before the data that it encrypts.
     const urls = await Promise.all([...ownerUrls((name) => name !== KEY_STORE), ...ownerUrls((name) => name === KEY_STORE)]);
     const tools = await findTools(installation, Math.max(...(await Promise.all(urls.map(serverVersion)))));
-    await withSnapshots(urls, async (snapshots) => {
+    return withSnapshots(urls, async (snapshots) => {
       const description = { createdAt: new Date().toISOString(), postgres: tools.version };
       const intake = snapshots.find((each) => databaseOf(each) === INTAKE) as Snapshot;
       // The keys are written first, so that a data archive never exists without them.
@@ -89,9 +91,10 @@ export async function backUp(installation: Installation, folder: string, options
       report(`Keys: ${await writeArchive(keysFolder, { kind: 'keys', ...description }, keys, key)}`);
       const data = { ...(await evidenceOf(installation, intake, report)), ...dumpsOf(tools, snapshots.slice(0, -1)) };
       report(`Data: ${await writeArchive(resolve(folder, 'data'), { kind: 'data', ...description }, data, key)}`);
+      return description.createdAt;
     });
   });
-  const marker = { finishedAt: new Date().toISOString(), folder: resolve(folder) };
+  const marker = { createdAt, folder: resolve(folder) };
   await writeFile(join(layout.root, 'last-backup.json'), `${JSON.stringify(marker)}\n`);
   await deleteOldKeys(keysFolder, options.keepKeys, key, report);
   report('Both archives were read back and verified.');

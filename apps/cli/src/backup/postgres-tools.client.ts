@@ -47,7 +47,7 @@ export async function findTools({ layout, settings }: Installation, oldest: numb
 function connectionOf(url: string, env: Environment): Environment {
   const { hostname, port, username, password, pathname, searchParams } = new URL(url);
   const parameter = (name: string): string | undefined => searchParams.get(name) ?? undefined;
-  const mode = parameter('sslmode') ?? (parameter('ssl') ?? parameter('sslrootcert') ? 'verify-full' : undefined);
+  const mode = parameter('sslmode') ?? ((parameter('ssl') ?? parameter('sslrootcert')) ? 'verify-full' : undefined);
   const strictMode = mode === undefined || mode === 'disable' ? mode : mode === 'no-verify' ? 'require' : 'verify-full';
   const authority = parameter('sslrootcert') ?? env['NODE_EXTRA_CA_CERTS'] ?? SYSTEM_AUTHORITIES.find((file) => existsSync(file));
   return {

@@ -91,7 +91,11 @@ async function restoreContents(installation: Installation, servers: Servers, bac
   const version = await serverVersion(url);
   const tools = await findTools(installation, Math.max(version, backup.postgres));
   try {
-    await prepareDatabases({ DATABASE_URL: url, DATABASE_PASSWORDS_FILE: layout.passwordsFile, INTAKE_PERSON_KEY_FILE: layout.personKeyFile });
+    await prepareDatabases({
+      DATABASE_URL: url,
+      DATABASE_PASSWORDS_FILE: layout.passwordsFile,
+      INTAKE_PERSON_KEY_FILE: layout.personKeyFile,
+    });
     for (const archive of [backup.keyArchive, backup.dataArchive])
       for await (const [name, content] of membersOf(archive, backup.key, (each) => each !== MANIFEST && each !== SECRETS)) {
         const target = DATABASES.find(({ database }) => dumpName(database) === name);
@@ -127,7 +131,8 @@ async function restoreInto({ layout, settings: environment }: Installation, back
   await mkdir(staging.root, { mode: 0o700 });
   const created: string[] = [];
   try {
-    for await (const [, content] of membersOf(backup.keyArchive, backup.key, (name) => name === SECRETS)) await unpack(content, staging.root);
+    for await (const [, content] of membersOf(backup.keyArchive, backup.key, (name) => name === SECRETS))
+      await unpack(content, staging.root);
     const { passwordsFile, personKeyFile } = staging;
     const staged = { layout: { ...layout, passwordsFile, personKeyFile }, settings: settingsOf(staging, environment) };
     await withServers(staged, async (servers) => {
