@@ -73,7 +73,7 @@ try {
   writeFileSync(personKeyFile, randomBytes(32).toString('base64'), { mode: 0o600 });
   await provision({ DATABASE_URL: database.url, DATABASE_PASSWORDS: JSON.stringify(passwords), INTAKE_PERSON_KEY_FILE: personKeyFile });
   await asSuperuser(database.url, 'safeguard_intake', fill(0, small));
-  await asSuperuser(database.url, 'postgres', 'CREATE DATABASE larger TEMPLATE safeguard_intake');
+  await asSuperuser(database.url, 'postgres', 'CREATE DATABASE larger TEMPLATE safeguard_intake OWNER intake_owner');
   await asSuperuser(database.url, 'larger', fill(small, large));
 
   const sources = await Promise.all(

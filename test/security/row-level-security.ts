@@ -82,7 +82,11 @@ const rolesOf = async (service: DatabaseService): Promise<string[]> => {
 
 /** Every table, with what a superuser finds in it: a search in an empty one proves nothing. */
 async function tablesOf(service: DatabaseService): Promise<Table[]> {
-  const names = await mesh.rows<{ name: string }>(service, `SELECT c.relname::text AS name FROM pg_class c WHERE ${HOLDS_ROWS} ORDER BY 1`);
+  // A view without grants serves only the owner's functions, and cannot be filled.
+  const names = await mesh.rows<{ name: string }>(
+    service,
+    `SELECT c.relname::text AS name FROM pg_class c WHERE ${HOLDS_ROWS} AND (c.relkind <> 'v' OR c.relacl IS NOT NULL) ORDER BY 1`,
+  );
   expect(names.length).toBeGreaterThan(0);
   const rowOf = async ({ name }: { name: string }): Promise<Table | undefined> => {
     const [first] = await mesh.rows<Omit<Table, 'name'>>(

@@ -38,6 +38,7 @@ export const referralForm = (differences: object = {}): Record<string, unknown> 
 });
 
 /** The body of a response that succeeded. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the test names what it expects
 export function bodyOf<T = { recordId: string; state: string }>({ status, body }: Response): T {
   if (status >= 300) throw new Error(`${String(status)}: ${JSON.stringify(body)}`);
   return body as T;

@@ -40,10 +40,10 @@ const SUPPORTING = { 'partner-coordinator': 'supporting', 'partner-caseworker': 
 const OVERSIGHT = { monitor: 'any', auditor: 'any', dpo: 'any' } as const;
 
 const inAll = (grants: Grants): Grants => Object.fromEntries(Object.keys(grants).map((role) => [role, 'any']));
-const EVERYBODY = inAll({ ...AUTHORITY, ...OUTSIDERS, ...PARTNER, ...OVERSIGHT, analyst: 'any', operator: 'any' });
 const REFERRERS = { 'first-responder': 'any', identifier: 'any' } as const;
+const EVERYBODY = inAll({ ...AUTHORITY, ...OUTSIDERS, ...PARTNER, ...OVERSIGHT, analyst: 'any', operator: 'any', ...REFERRERS });
 /** Who is led by somebody else does not say who is called, nor does a guest of the organisation. */
-const LED: readonly string[] = ['officer', 'partner-caseworker'];
+const LED: readonly string[] = ['officer', 'partner-caseworker', 'first-responder'];
 const NAMERS: Grants = Object.fromEntries(
   Object.keys(EVERYBODY)
     .filter((role) => !LED.includes(role) && !(role in SIDE))

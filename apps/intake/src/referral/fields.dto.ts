@@ -1,6 +1,5 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty } from '@nestjs/swagger';
-import type { ApiPropertyOptions } from '@nestjs/swagger';
 import { IsDay, REFERRAL_STATES } from '@safeguard/contracts';
 import { IsInstant, IsReasons } from '@safeguard/platform';
 import type { Constructor } from '@safeguard/platform';
@@ -31,7 +30,7 @@ const [LEAST_REASONS, MOST_REASONS] = [10, 8000];
 
 export const Field = ({ optional, description }: Options, api: object, ...checks: readonly PropertyDecorator[]): PropertyDecorator =>
   applyDecorators(
-    ApiProperty({ ...api, required: optional !== true, ...(description !== undefined && { description }) } as ApiPropertyOptions),
+    ApiProperty({ ...api, required: optional !== true, ...(description !== undefined && { description }) }),
     ...(optional === true ? [IsOptional()] : []),
     ...checks,
   );

@@ -2,6 +2,7 @@ import { AttentionCleared, referralNumberOf, ReturnErased } from '@safeguard/con
 import { DEMO_USERS } from '@safeguard/identity';
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
+import type { Response } from 'supertest';
 import type { ActingIntake } from '../../test/acting-intake.js';
 import {
   accountOf,
@@ -30,9 +31,11 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(() => passTo(intake, '2027-09-01T10:00:00Z'));
 
+type Fields = Record<string, string>;
+
 const reasons = WHY;
 const named = (given: string, family: string) => ({ identity: { names: [{ given, family }], birthDate: '1991-02-03' } });
-const get = async (user: DemoUserName, path: string) => bodyOf<any>(await intake.get(user, path));
+const get = async (user: DemoUserName, path: string) => bodyOf<Response['body']>(await intake.get(user, path));
 const idsIn = ({ items }: { items: { referralId: string }[] }) => items.map(({ referralId }) => referralId);
 const search = async (user: DemoUserName, text: string) => idsIn(bodyOf(await intake.post(user, '/api/referrals/search', { text })));
 const rows = async (sql: string, ...values: unknown[]) => (await intake.outside.query(sql, values)).rows;
@@ -50,14 +53,16 @@ async function closable(differences: object = {}): Promise<string> {
 describe('the form', () => {
   test('needs only three answers, and names every mistake at once', async () => {
     const least = { mechanism: 'gb', encounteredAt: '2027-09-01T09:00:00Z', ageGroup: 'adult', consent: 'given' };
-    const { referralId } = bodyOf<any>(await intake.post('felix.responder', '/api/referrals', least));
+    const { referralId } = bodyOf<Fields>(await intake.post('felix.responder', '/api/referrals', least));
     expect(await fileOf(intake, referralId)).toMatchObject({
       referrerKind: 'labour-inspectorate',
       person: { identity: null, urgency: null },
     });
 
     const pointers = async (differences: object) =>
-      (await intake.post('felix.responder', '/api/referrals', { ...least, ...differences })).body.errors.map(({ pointer }: any) => pointer);
+      (await intake.post('felix.responder', '/api/referrals', { ...least, ...differences })).body.errors.map(
+        ({ pointer }: Fields) => pointer,
+      );
     const wrong = {
       encounteredAt: '2027-09-02T09:00:00Z',
       consent: 'unable',
@@ -77,7 +82,7 @@ describe('the form', () => {
   });
 
   test('a draft is encrypted, resumed by its author alone, and deleted when idle', async () => {
-    const { draftId } = bodyOf<any>(await intake.post('fiona.responder', '/api/referral-drafts', { form: { summary: 'Half' } }));
+    const { draftId } = bodyOf<Fields>(await intake.post('fiona.responder', '/api/referral-drafts', { form: { summary: 'Half' } }));
     const [path, form] = [`/api/referral-drafts/${draftId}`, named('Draftina', 'Halfway')];
     bodyOf(await intake.send('put', 'fiona.responder', path, { form }));
     expect(await get('fiona.responder', '/api/referral-drafts')).toMatchObject({ items: [{ draftId, form }] });
@@ -93,7 +98,7 @@ describe('the form', () => {
 
   test('a repeated request opens one file', async () => {
     const [form, sent] = [referralForm(), { key: 'the-same-request' }];
-    const submit = async () => bodyOf<any>(await intake.post('fiona.responder', '/api/referrals', form, sent)).referralId;
+    const submit = async () => bodyOf<Fields>(await intake.post('fiona.responder', '/api/referrals', form, sent)).referralId;
     expect(await submit()).toBe(await submit());
   });
 });
@@ -138,7 +143,7 @@ describe('access', () => {
       );
       const stored = await client.query('SELECT kind FROM referral_record WHERE referral_id = $1 ORDER BY position', [id]);
       const shown = (await intake.get(user as DemoUserName, `/api/referrals/${id}`)).body.records ?? [];
-      expect([user, stored.rows]).toEqual([user, shown.map(({ kind }: any) => ({ kind }))]);
+      expect([user, stored.rows]).toEqual([user, shown.map(({ kind }: Fields) => ({ kind }))]);
       expect((await client.query(`UPDATE referral SET state = 'refused'`)).rowCount).toBe(0);
     }
     await expect(client.query('DELETE FROM referral_record')).rejects.toMatchObject({ code: '42501' });
@@ -156,10 +161,11 @@ describe('access', () => {
       'screeningResult',
       'submittedAt',
     ]);
+    expect((await fileOf(intake, id)).person).toMatchObject(named('Thuy', 'Duong'));
     expect(receipt.form).toMatchObject(named('Thuy', 'Luong'));
     expect(idsIn(await get('fiona.responder', '/api/referral-receipts'))).toContain(id);
     expect(refusalOf(await intake.get('felix.responder', `/api/referral-receipts/${id}`))).toBe('404 not-found');
-    for (const text of ['Duong Thuy', referralNumberOf(id)]) expect(await search('konrad.counsellor', text)).toEqual([id]);
+    for (const text of ['Duong Thuy', 'Thuy Luong', referralNumberOf(id)]) expect(await search('konrad.counsellor', text)).toEqual([id]);
   });
 
   test('revoked access ends at once, and the monitor is told of a lawyer’s', async () => {
@@ -176,7 +182,7 @@ test('the queue runs by deadline across pages, with work that has no deadline be
   const made = [];
   for (const mechanism of ['be', 'gb', 'ge']) made.push(await refer(intake, { mechanism, ...named('Queue', mechanism) }));
   const items = [];
-  for (let cursor = ''; cursor !== null;) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page = await get('ida.identifier', `/api/referrals?limit=2&names=true${cursor === '' ? '' : `&cursor=${cursor}`}`);
     items.push(...page.items);
     cursor = page.nextCursor;
@@ -249,6 +255,18 @@ test('a second referral is found as similar and attached; its findings and refle
   );
 });
 
+test('a file keeps the description that it was opened under', async () => {
+  const id = await refer(intake);
+  await rows(
+    `INSERT INTO referral_mechanism SELECT 'earlier', jsonb_set(description, '{steps,0,within}', '"10wd"')
+       FROM referral_mechanism JOIN referral ON digest = mechanism_digest WHERE referral_id = $1`,
+    id,
+  );
+  await rows(`UPDATE referral SET mechanism_digest = 'earlier' WHERE referral_id = $1`, id);
+  expect(await fileOf(intake, id)).toMatchObject({ mechanism: { digest: 'earlier' }, dueAt: expect.stringMatching(/^2027-09-15/) });
+  expect((await fileOf(intake, await refer(intake))).dueAt).toMatch(/^2027-09-08/);
+});
+
 test('the index is rebuilt after a restore without it', async () => {
   const id = await refer(intake, named('Restored', 'Person'));
   await rows('DELETE FROM referral_token');
@@ -263,7 +281,7 @@ describe('data protection', () => {
     await fileOf(intake, id, 'mona.monitor');
     expect(await search('dina.dpo', 'Oksana Melnyk')).toEqual([id]);
     const log = await get('dina.dpo', `/api/referrals/${id}/accesses`);
-    expect(log.items.map(({ action, roles }: any) => `${action} ${roles}`)).toEqual([
+    expect(log.items.map(({ action, roles }: Fields) => `${action} ${roles}`)).toEqual([
       ...['referral.search dpo', 'referral.read monitor', 'referral.decide identifier', 'referral.submit first-responder'],
     ]);
     const [exported] = (await get('dina.dpo', `/api/referrals/${id}/export`)).files;

@@ -128,7 +128,7 @@ export class ReferralFiles {
     return (await asSystem(tx, () => this.store.load(tx, referralIds))).map(({ file }) => file);
   }
 
-  /** The current identity first, then those of attached referrals. Empty where nobody knows who the person is. */
+  /** The current identity first, then earlier ones and those of attached referrals. Empty where nobody knows who the person is. */
   identitiesOf(file: ReferralFile): Promise<Identity[]> {
     return this.store.identitiesOf(file);
   }

@@ -18,7 +18,7 @@ export type Open = <Kind extends RecordKind>(record: ReferralRecord<Kind>) => Co
 export const openerOf =
   (seal: ReferralSeal): Open =>
   <Kind extends RecordKind>({ recordId, sealed }: ReferralRecord<Kind>) =>
-    (sealed === null ? {} : seal.open(`referral:${recordId}`, sealed)) as ContentOf<Kind>;
+    sealed === null ? {} : seal.open(`referral:${recordId}`, sealed);
 
 export interface NewRecord<Kind extends RecordKind> {
   readonly kind: Kind;
@@ -59,9 +59,9 @@ export function withSilentGrants(file: ReferralFile, now: Date): ReferralFile {
   return withSilentGrants(withHistory(file, [...file.history, grant]), now);
 }
 
-/** The current identity first, then those of attached referrals. Empty where nobody knows who the person is. */
+/** The current identity first, then earlier ones and those of attached referrals: a return may be registered under any of them. */
 export function identitiesIn(file: ReferralFile, open: Open): Identity[] {
   const [first, ...attached] = recordsOf(file, 'form').map((form) => open(form).identity);
   const corrected = recordsOf(file, 'details').flatMap((details) => open(details).identity ?? []);
-  return [corrected.at(-1) ?? first, ...attached].filter((identity) => identity !== undefined);
+  return [...corrected.toReversed(), first, ...attached].filter((identity) => identity !== undefined);
 }

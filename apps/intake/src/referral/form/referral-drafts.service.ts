@@ -88,10 +88,10 @@ export class ReferralDrafts {
   /** Returns how many were deleted. */
   async eraseIdle(): Promise<number> {
     const idleSince = addDaysTo(await this.retentionClock.now(), -KEPT_DAYS);
-    const { raw } = await this.background.run(SYSTEM, (tx) =>
+    const deleted = await this.background.run(SYSTEM, (tx) =>
       tx.createQueryBuilder().delete().from(ReferralDraft).where('saved_at < :idleSince', { idleSince }).returning('draft_id').execute(),
     );
-    const draftIds = (raw as { draft_id: string }[]).map((row) => row.draft_id);
+    const draftIds = (deleted.raw as { draft_id: string }[]).map((row) => row.draft_id);
     await this.vault.forget(draftIds);
     return draftIds.length;
   }
@@ -108,6 +108,6 @@ export class ReferralDrafts {
     const vault = await this.vault.openReadablePersons(drafts.map(({ draftId }) => draftId));
     return drafts
       .filter(({ draftId }) => vault.knows(draftId))
-      .map(({ draftId, savedAt, sealed }) => ({ ...savedView(draftId, savedAt), form: vault.open(`draft:${draftId}`, sealed) }));
+      .map(({ draftId, savedAt, sealed }) => Object.assign(savedView(draftId, savedAt), { form: vault.open(`draft:${draftId}`, sealed) }));
   }
 }

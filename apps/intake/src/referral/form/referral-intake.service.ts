@@ -115,7 +115,7 @@ export class ReferralIntake {
       const record = firstForm(file);
       const fields = Object.entries({ ...record.facts, ...openerOf(await this.vault.openCase(referralId))(record) });
       const form = Object.fromEntries(fields.filter(([name, value]) => value !== null && name !== 'screeningResult'));
-      return { ...receiptOfFile(file), form };
+      return Object.assign(receiptOfFile(file), { form });
     });
   }
 

@@ -36,7 +36,7 @@ function load(own: string | Buffer, installation = INSTALLATION) {
 const refusal = (loading: Promise<unknown>) =>
   loading.then(
     () => 'accepted',
-    (error: Error) => error.message.replaceAll(`${folder}/`, ''),
+    (error: unknown) => (error as Error).message.replaceAll(`${folder}/`, ''),
   );
 
 test('an installation adds its own mechanism, with its organisations and calendar', async () => {
