@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { REFERRAL_ALERT_REASON } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { bodyOf, referralForm, refusalOf, WHY } from '../../apps/intake/test/referral-setup.js';
 import { baselineCase, caseOf, inState, ready, registered, somebody } from './cases.js';
@@ -77,6 +78,7 @@ test('R-8: a namesake’s referral suspends an approval until two identifiers ha
   await until(() => webhookCalls.find((call) => call.includes('AL-07')));
   const alerts = await mesh.get('olga.officer', '/api/alerts?state=open,acknowledged,closed');
   expect(alerts.text).toContain('AL-07');
+  expect(alerts.body.items.flatMap(({ reasons }) => reasons)).not.toContain(REFERRAL_ALERT_REASON);
   expect(JSON.stringify([webhookCalls, alerts.text])).not.toMatch(new RegExp(`AL-5[2-5]|${referral.split('/').at(-1)}`));
 
   await mesh.advance({ days: 1 });

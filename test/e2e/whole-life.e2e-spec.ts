@@ -443,6 +443,21 @@ inFullRun('AL-50, AL-51: a weak match with another authority, and two people who
   await told('mona.monitor', 'AL-50', caseRef);
 });
 
+inFullRun('AL-52 to AL-55: a referral, its match with a return, a limitation date and the end of the reflection period', async () => {
+  const identity = { names: [{ given: 'Referred', family: 'Invented-Alerts' }], birthDate: '1990-02-03' };
+  const form = { encounteredAt: `${dayFrom(mesh, -1)}T00:00:00Z`, ageGroup: 'adult', consent: 'given', identity };
+  const { referralId } = (await mesh.send('fiona.responder', 'post', '/api/referrals', form)).body;
+  const add = (user: DemoUserName, path: string, body: object) => mesh.send(user, 'post', `/api/referrals/${referralId}/${path}`, body);
+  await told('ida.identifier', 'AL-52', referralId);
+  await registered(mesh, { persons: [{ identity }] });
+  await told('mona.monitor', 'AL-53', referralId);
+  await add('ida.identifier', 'invitations', { userId: mesh.userIdOf('rita.representative'), role: 'representative' });
+  await add('rita.representative', 'claims', { route: 'civil', country: 'GE', currency: 'GEL', limitationDate: dayFrom(mesh, 60) });
+  await told('rita.representative', 'AL-55', referralId);
+  await mesh.advance({ days: 25 });
+  await told('rita.representative', 'AL-54', referralId);
+});
+
 inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
   await mesh.restartService('country-risk', { COUNTRY_RISK_DEMONSTRATION: 'false' });
   await told('otto.operator', 'AL-46');

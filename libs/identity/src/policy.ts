@@ -139,7 +139,7 @@ export const POLICY = {
   // intake: referrals. `own` is the organisation that keeps the file. Officers read none of it.
   'referral.read-mechanism': { who: { ...REFERRERS, ...inAll({ ...AUTHORITY, ...SIDE, ...MONITOR }), dpo: 'any', analyst: 'any' } },
   'referral.submit': { who: REFERRERS },
-  'referral.submit-from-return': { who: AUTHORITY },
+  'referral.submit-from-return': { who: AUTHORITY, during: allBut('case-ended', 'closed', 'withdrawn') },
   'referral.read': { who: { ...OUTSIDERS, ...MONITOR } },
   'referral.search': { who: { ...OUTSIDERS, dpo: 'own' } },
   'referral.read-legal': { who: { ...IDENTIFIER, representative: 'invited', guardian: 'invited' } },

@@ -14959,7 +14959,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralReceiptView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/no-mechanism`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/no-mechanism`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18661,7 +18661,7 @@ export interface components {
             invitationId: string;
             userId: string;
             organisation: string;
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
             /** Format: uuid */
             caseRef: string | null;
             invitedBy: string;
@@ -21549,7 +21549,7 @@ export interface components {
             text: string;
         };
         NewInvitationDto: {
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
             /** @example legal-aid */
             organisation: string;
             /** Format: uuid */
@@ -24109,7 +24109,7 @@ export interface components {
         };
         StaffOrganisationDto: {
             organisation: string;
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
         };
         StageFigure: {
             /**

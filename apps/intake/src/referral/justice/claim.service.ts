@@ -29,7 +29,7 @@ export class ClaimService {
     return this.files.act(caller, referralId, RIGHT, ({ add }) => add('claim', dto));
   }
 
-  amend(caller: Caller, referralId: string, claimId: string, dto: ClaimDetailsDto): Promise<ReferralAnswer> {
+  amend(caller: Caller, referralId: string, claimId: string, dto: Readonly<ClaimDetailsDto>): Promise<ReferralAnswer> {
     return this.onClaim(caller, referralId, claimId, (claim, { add }) => {
       requireOpen(claim);
       const isEmpty = (dto.limitationDate ?? dto.amountClaimed) === undefined;
@@ -61,7 +61,7 @@ export class ClaimService {
     });
   }
 
-  arrangeAbroad(caller: Caller, referralId: string, claimId: string, dto: ClaimAbroadDto): Promise<ReferralAnswer> {
+  arrangeAbroad(caller: Caller, referralId: string, claimId: string, dto: Readonly<ClaimAbroadDto>): Promise<ReferralAnswer> {
     return this.onClaim(caller, referralId, claimId, (claim, { add }) => {
       requireOpen(claim);
       add('claim-abroad', { ...dto, claimId });
@@ -69,7 +69,7 @@ export class ClaimService {
   }
 
   /** Money may still arrive after a claim was given up as unrecoverable. */
-  pay(caller: Caller, referralId: string, claimId: string, dto: ClaimPaymentDto): Promise<ReferralAnswer> {
+  pay(caller: Caller, referralId: string, claimId: string, dto: Readonly<ClaimPaymentDto>): Promise<ReferralAnswer> {
     return this.onClaim(caller, referralId, claimId, (claim, { file, now, add }) => {
       if (claim.outstanding === 0) throw notNow(claim, 'No award is outstanding. Record the award first.');
       const tooMuch = `must be at most the ${String(claim.outstanding)} minor units outstanding: record a higher award first`;

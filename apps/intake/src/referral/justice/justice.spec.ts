@@ -67,7 +67,7 @@ test('bad input is refused by field', async () => {
     ['proceedings', { stage: 'trial', confirmedBy: 'court' }, 'confirmedOn', 'presenceNeeded'],
   ]) {
     const { errors } = (await attempt(intake, 'rita.representative', id, path, body)).body;
-    expect([...new Set(errors.map(({ pointer }) => pointer))]).toEqual(fields.map((field) => `#/${field}`));
+    expect([...new Set(errors.map(({ pointer }) => pointer.slice('#/'.length)))]).toEqual(fields);
   }
 });
 

@@ -1,5 +1,8 @@
+import { changedRecords } from '@safeguard/audit';
 import { AttentionRaised, caseNumberOf, dayOf } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
+import { REFUSE } from '../../../test/acting-intake.js';
 import { act, addPerson, approve, becomes, SARA } from '../../../test/case-file.js';
 import {
   answerMatch,
@@ -14,6 +17,7 @@ import {
   somebody,
 } from '../../../test/link-setup.js';
 import { alertFor, attempt, bodyOf, decide, passTo, record, refer, referralForm, refusalOf, WHY } from '../../../test/referral-setup.js';
+import { ReferralBackground } from '../../referral/lifecycle/background.service.js';
 
 setUpLinks();
 
@@ -337,7 +341,17 @@ describe('filling', () => {
     expect(secrets.filter((secret) => seen.includes(secret))).toEqual([]);
   });
 
-  test('follows the passing of time, and completes the identification task', async () => {
+  test('does not reopen a refused return, and fills it when it resumes', async () => {
+    const { id, caseRef } = await linked();
+    const { revision } = await returnOf(caseRef);
+    bodyOf(await intake.post('oskar.officer', `/api/returns/${caseRef}/decision`, REFUSE, { revision }));
+    await byLawyer(id, 'asylum', { status: 'claimed' });
+    expect(await returnOf(caseRef)).toMatchObject({ state: 'refused', revision });
+    bodyOf(await edit(caseRef, { facts: { yearsAway: 3 } }, 'salma.senior'));
+    expect((await returnOf(caseRef)).facts.asylumStatus).toBe('pending');
+  });
+
+  test('follows the passing of time, completes the identification task, and outlasts the referral', async () => {
     const { id, caseRef } = await linked({ ...TRAFFICKED, shareWithReturn: true });
     const statusOfTask = async () => {
       await catchUp();
@@ -353,5 +367,17 @@ describe('filling', () => {
     await inDays(2);
     const ended = await returnOf(caseRef);
     expect([ended.facts.reflectionStatus, kindsOf(ended), await statusOfTask()]).toEqual(['ended', ['EV-07', 'EV-08'], 'done']);
+
+    await record(intake, 'ida.identifier', id, 'closing', { reasons: WHY });
+    await record(intake, 'dina.dpo', id, 'erasure', { reasons: WHY });
+    await intake.app.get(ReferralBackground).eraseDue(new Portions());
+    const kept = await returnOf(caseRef);
+    expect([kept.facts, kept.fromReferral]).toEqual([ended.facts, undefined]);
   });
+});
+
+test('the audit log’s verifier accepts every hold and fill above', async () => {
+  const faults = [];
+  for await (const { place, fault } of changedRecords(intake.outside)) faults.push(`${place}: ${fault}`);
+  expect(faults).toEqual([]);
 });

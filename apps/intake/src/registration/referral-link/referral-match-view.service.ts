@@ -24,7 +24,7 @@ import { returnToMatch } from './referral-match.queries.js';
 import type { ReturnToMatch } from './referral-match.queries.js';
 import { travellerIdentity } from './referral-sync.service.js';
 
-export const noSuchMatch = (): NotYours => new NotYours('This referral has no such match.');
+const noSuchMatch = (): NotYours => new NotYours('This referral has no such match.');
 
 export const matchView = (match: ReferralMatch, { userId, roles }: Caller): ReferralMatchView => ({
   matchId: match.matchId,

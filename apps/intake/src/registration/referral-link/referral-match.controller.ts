@@ -104,7 +104,7 @@ export class ReferralMatchController {
   @Allows('referral.submit-from-return')
   @Idempotent()
   @ApiCreatedResponse({ type: ReferralReceiptView })
-  @ApiProblems('not-found', 'not-submitted', 'no-mechanism', 'invalid-fields', 'identity-unreadable')
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'no-mechanism', 'invalid-fields', 'identity-unreadable')
   refer(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,

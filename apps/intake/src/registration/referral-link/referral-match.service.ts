@@ -70,7 +70,13 @@ export class ReferralMatchService {
       const locked = await this.returns.lock(tx, found);
       const principal = locked.opened.file.persons.find(({ role }) => role === 'principal');
       if (principal === undefined || locked.standing.closedAt !== null) throw notACase('is a return that is closed or names nobody');
-      const matchId = await this.open(tx, file, locked, { ...principal, source: 'case-reference' }, now);
+      const matchId = await this.open(
+        tx,
+        file,
+        locked,
+        { personRef: principal.personRef, role: 'principal', source: 'case-reference' },
+        now,
+      );
       add('match-answer', { matchId, answer: 'named' });
       return { match: matchView(await tx.getRepository(ReferralMatch).findOneByOrFail({ matchId }), caller) };
     });

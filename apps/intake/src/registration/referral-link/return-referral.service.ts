@@ -33,7 +33,7 @@ export class ReturnReferralService {
   ) {}
 
   /** A referral holds the return at once. An anonymous notification about the principal only notes the indicators on it. */
-  refer(caller: Caller, caseRef: string, personRef: string | undefined, form: ReferralFormDto): Promise<ReferralReceiptView> {
+  refer(caller: Caller, caseRef: string, personRef: string | undefined, form: Readonly<ReferralFormDto>): Promise<ReferralReceiptView> {
     const of = { caseRef, right: 'referral.submit-from-return' } as const;
     const refer = async (tx: Tx): Promise<ReferralReceiptView> => {
       const locked = await this.returns.lock(tx, await this.cases.lock(tx, caller, of));
@@ -44,7 +44,9 @@ export class ReturnReferralService {
       const receipt = await this.intake.submit(tx, caller, { ...form, ...(identity !== undefined && { identity }) });
       const [file] = receipt.referralId === null ? [] : await this.referrals.load(tx, [receipt.referralId]);
       if (file !== undefined)
-        await asSystem(tx, () => this.matches.open(tx, file, locked, { ...person, source: 'return' }, this.clock.now()));
+        await asSystem(tx, () =>
+          this.matches.open(tx, file, locked, { personRef: person.personRef, role: person.role, source: 'return' }, this.clock.now()),
+        );
       else if (person.role === 'principal' && !IDENTIFIED.includes(facts.identificationStatus)) await this.noteIndicators(tx, caller, of);
       return receipt;
     };
