@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { membersOf, verifyArchive, writeArchive } from './archive.store.js';
+import { membersOf, packed, unpack, verifyArchive, writeArchive } from './archive.store.js';
 import { createBackupKey, readBackupKey } from './backup-key.store.js';
 import type { BackupKey } from './backup-key.store.js';
 
@@ -38,6 +38,19 @@ test('members come back as they were, and the file shows none of them', async ()
   expect(read).toEqual(contents);
   expect(readFileSync(archive).includes('Voltolini')).toBe(false);
   expect(readdirSync(join(folder, 'data'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
+});
+
+test('files come back with their paths and permissions', async () => {
+  const [from, to] = [join(folder, 'from'), join(folder, 'to')];
+  for (const path of [join(from, 'kept'), to]) mkdirSync(path, { recursive: true });
+  for (const [name, content] of Object.entries(contents)) writeFileSync(join(from, 'kept', name), content, { mode: 0o600 });
+  const members = { files: () => packed(from, ['kept/first', 'kept/second']) };
+  const file = await writeArchive(join(folder, 'files'), description, members, key);
+  for await (const [, content] of membersOf(file, key, (name) => name === 'files')) await unpack(content, to);
+  for (const [name, content] of Object.entries(contents)) {
+    expect(readFileSync(join(to, 'kept', name)).equals(content)).toBe(true);
+    expect(statSync(join(to, 'kept', name)).mode & 0o777).toBe(0o600);
+  }
 });
 
 test('a member that fails halfway leaves no archive', async () => {

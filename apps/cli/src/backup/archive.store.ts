@@ -47,12 +47,13 @@ export async function keyArchivesIn(folder: string): Promise<string[]> {
 
 export const packed = (folder: string, paths: string[]): Content => create({ cwd: folder, follow: true, strict: true }, paths);
 
+/** tar misreads plain byte arrays, so they pass through a byte stream, which makes them buffers. */
 export function unpack(content: Content, folder: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const target = extract({ cwd: folder, strict: true, preserveOwner: false });
     target.on('error', reject);
     target.on('close', resolve);
-    Readable.from(content).on('error', reject).pipe(target);
+    Readable.from(content, { objectMode: false }).on('error', reject).pipe(target);
   });
 }
 
