@@ -17,11 +17,16 @@ const BENCHMARKS: [name: string, sizes: NodeJS.ProcessEnv, end: RegExp][] = [
   ['referrals', { REFERRALS: '2500', REFERRALS_ROUNDS: '5' }, /highest ratio: [\d.]+; target 1.5$/],
   ['replay', { REPLAY_REVIEWS: '100' }, /America\/Los_Angeles.*exit 0, \d+ MB$/],
   ['console', { CONSOLE_RETURNS: '200', CONSOLE_RUNS: '1', CONSOLE_CHANGES: '1' }, /is seen, .*\n +the longest .*$/],
+  [
+    'compare',
+    { COMPARE_WITH: '.', COMPARE_TURNS: '3', COMPARE_IMPORT_ROWS: '50', COMPARE_CASES: '20', COMPARE_LOADS: '1', COMPARE_STORED: '200' },
+    /\nApprove, 200 stored cases against 20, .* times as long .*$/,
+  ],
   ['start', {}, /gateway idle: \d+ MB.*$/],
 ];
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
 /** The file to import lies beside the clone; the last lines of a run say when it does not. */
-const runnable = BENCHMARKS.filter(([name]) => name !== 'import' || existsSync('../shared/data'));
+const runnable = BENCHMARKS.filter(([name]) => !['import', 'compare'].includes(name) || existsSync('../shared/data'));
 
 test('no benchmark is left out', () => {
   const offered = Object.keys(scripts).filter((name) => name.startsWith('bench:'));

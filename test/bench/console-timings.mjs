@@ -29,8 +29,10 @@ export async function signedIn(browser, address, user) {
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(`${address}/auth/sign-in?return_to=%2F`);
-  await page.locator('summary').click();
-  await page.locator(`[value="${user}"]`).click();
+  const choice = page.locator(`[value="${user}"]`);
+  // Older versions, which `bench:compare` runs, show every user at once.
+  if (!(await choice.isVisible())) await page.locator('summary').click();
+  await choice.click();
   await page.getByRole('heading', { level: 1 }).waitFor();
   const state = await context.storageState();
   await context.close();

@@ -142,7 +142,7 @@ async function atMost(count, atOnce, one) {
   );
 }
 
-function percentiles(values) {
+export function percentiles(values) {
   const sorted = values.toSorted((a, b) => a - b);
   const at = (share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
   return { p50: at(0.5), p95: at(0.95), p99: at(0.99) };
@@ -151,6 +151,7 @@ function percentiles(values) {
 function figures(run, began) {
   const all = [...run.cases.values()];
   return {
+    caseRefs: [...run.cases.keys()],
     throughput: (all.length * 1000) / (run.lastReady - began),
     reviewed: percentiles(all.filter(({ reviewed }) => reviewed !== undefined).map((times) => times.reviewed - times.began)),
     ready: percentiles(all.map((times) => times.ready - times.began)),

@@ -8,3 +8,15 @@ export function residentMb(pid) {
     return NaN;
   }
 }
+
+/** Samples the resident memory of every service ten times a second; the peaks by name. */
+export function watchMemory(pids) {
+  const peaks = Object.fromEntries(Object.keys(pids).map((name) => [name, 0]));
+  const timer = setInterval(() => {
+    for (const [name, pid] of Object.entries(pids)) peaks[name] = Math.max(peaks[name], residentMb(pid));
+  }, 100);
+  return () => {
+    clearInterval(timer);
+    return peaks;
+  };
+}

@@ -27,15 +27,16 @@ function announcement({ fields, content }) {
 }
 
 /** `nodeOptions`: as the floor has them; empty, the small memory that `npm start` gives its services. */
-export async function startMesh({ adminUrl, amqpUrl, folder, payload, nodeOptions = '--max-semi-space-size=64' }) {
-  const { address, issuer, stop } = await startSystem(folder, {
+export async function startMesh({ adminUrl, amqpUrl, folder, payload, repository, nodeOptions = '--max-semi-space-size=64' }) {
+  const settings = {
     DATABASE_URL: adminUrl,
     AMQP_URL: amqpUrl,
     NODE_OPTIONS: nodeOptions,
     LOG_LEVEL: 'warn',
     // Tens of thousands arrive in the same weeks.
     REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '200000',
-  });
+  };
+  const { address, issuer, stop } = await startSystem(folder, settings, repository);
   const [authority, partner] = [
     await machineToken(issuer, 'authority-north-case-system'),
     await machineToken(issuer, 'ngo-harbour-system'),

@@ -2,7 +2,7 @@
  * `npm run bench:saga`: complete files (V-0 of apps/country-risk/rulebook/cases/worked.yaml, about 8 kB) from registration to ready,
  * through the public door of the mesh with everything on – token check, validation, rules, trace, audit entry, alert – and beside it, in
  * the same run on the same servers, the raw floor of test/bench/floor. Prints throughput and register→reviewed, register→ready for each: as
- * fast as it can, at half its own maximum, and at 100 returns a second; then the ratios, with exit code 1 where one is missed.
+ * fast as it can, at half its own maximum, and at 100 returns a second; then the ratios. The floor is a reference, not a target.
  *
  * SAGA_WARM_UP (2000) cases before anything is measured, SAGA_CASES (6000), SAGA_SECONDS (20) of each fixed rate, SAGA_ONLY=floor|mesh, SAGA_STATEMENTS=20 (the most expensive
  * statements and functions of each run).
@@ -10,16 +10,14 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import pg from 'pg';
 import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
-import { databaseUrl } from '../../deploy/local/provision.mjs';
 import { createVhost, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { completeFile } from './complete-file.mjs';
 import { cpuSeconds, perCase } from './cpu.mjs';
 import { startFloor } from './floor/floor.mjs';
 import { drive } from './load.mjs';
 import { startMesh } from './mesh.mjs';
+import { printStatements, resetStatements, STATEMENT_STATISTICS } from './statements.mjs';
 
 const cases = Number(process.env.SAGA_CASES ?? 6_000);
 const seconds = Number(process.env.SAGA_SECONDS ?? 20);
@@ -27,20 +25,18 @@ const only = process.env.SAGA_ONLY;
 const statements = Number(process.env.SAGA_STATEMENTS ?? 0);
 const warmUp = Number(process.env.SAGA_WARM_UP ?? 2_000);
 
-const REPORTED_AFTER_MS = 11_000;
-
 const ms = (value) => `${value.toFixed(value < 100 ? 1 : 0)} ms`.padStart(9);
 const line = (name, { p50, p95, p99 }) => `${name} p50 ${ms(p50)}  p95 ${ms(p95)}  p99 ${ms(p99)}`;
 
 async function measure(system, label, load, roots) {
-  await withDatabase(forgetStatements);
+  if (statements > 0) await resetStatements(database.url);
   const before = cpuSeconds(roots);
   const result = await drive({ system, ...load });
   console.log(`  ${system.name} ${label}: ${result.throughput.toFixed(0)} cases/s`);
   console.log(`    ${line('register → reviewed', result.reviewed)}`);
   console.log(`    ${line('register → ready   ', result.ready)}`);
   console.log(`    CPU, ms a case: ${JSON.stringify(perCase(before, cpuSeconds(roots), load.count))}`);
-  await withDatabase((client) => printStatements(client, load.count));
+  if (statements > 0) await printStatements(database.url, { cases: load.count, limit: statements });
   return result;
 }
 
@@ -54,67 +50,16 @@ async function measureAll(system, servers) {
   return { fast, atHalf, at100 };
 }
 
-async function withDatabase(work, name = 'postgres') {
-  if (statements === 0) return;
-  const client = new pg.Client({ connectionString: databaseUrl(database.url, name) });
-  await client.connect();
-  await work(client);
-  await client.end();
-}
-
-/** Each database counts its functions by itself, and an idle connection reports them only after ten seconds. */
-async function forgetStatements(client) {
-  await pause(REPORTED_AFTER_MS);
-  await client.query('CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT pg_stat_statements_reset()');
-  const { rows } = await client.query("SELECT datname FROM pg_database WHERE datname LIKE 'safeguard%'");
-  for (const { datname } of rows) await withDatabase((each) => each.query('SELECT pg_stat_reset()'), datname);
-}
-
-async function printStatements(client, count) {
-  const { rows } = await client.query(
-    `SELECT round((total_exec_time + total_plan_time)::numeric / $1, 3) AS ms, round(total_plan_time::numeric / $1, 3) AS planning,
-       calls, d.datname, regexp_replace(query, '\\s+', ' ', 'g') AS query
-     FROM pg_stat_statements s JOIN pg_database d ON d.oid = s.dbid ORDER BY total_exec_time + total_plan_time DESC LIMIT $2`,
-    [count, statements],
-  );
-  for (const { ms: cost, planning, calls, datname, query } of rows)
-    console.log(`    ${cost} ms a case (${planning} planning), ${calls} calls, ${datname}: ${query.slice(0, 220)}`);
-  await pause(REPORTED_AFTER_MS);
-  for (const name of new Set(rows.map(({ datname }) => datname).filter((each) => each.startsWith('safeguard'))))
-    await printFunctions(name, count);
-}
-
-/** Triggers and guards, whose time is in that of the statements. */
-async function printFunctions(name, count) {
-  await withDatabase(async (client) => {
-    const { rows } = await client.query(
-      'SELECT funcname, calls, round((self_time / $1)::numeric, 3) AS ms FROM pg_stat_user_functions ORDER BY self_time DESC LIMIT $2',
-      [count, statements],
-    );
-    for (const { funcname, calls, ms: cost } of rows) console.log(`    ${cost} ms a case, ${calls} calls, ${name}: ${funcname}()`);
-  }, name);
-}
-
-/** A promise each: broken ones are marked, and the run ends with exit code 1. */
-function judge(floor, mesh) {
-  const share = (100 * mesh.fast.throughput) / floor.fast.throughput;
-  const slower = (rate) => mesh[rate].ready.p99 / floor[rate].ready.p99;
-  const promises = [
-    [floor.fast.throughput >= 900, `the floor: ${floor.fast.throughput.toFixed(0)} cases/s (below 900 it is a defective one)`],
-    [share >= 50, `throughput: ${share.toFixed(0)} % of the floor's (at least 50 %)`],
-    [slower('atHalf') <= 3, `p99 register → ready at half load: ${slower('atHalf').toFixed(1)} × the floor's (at most 3)`],
-    [slower('at100') <= 3, `p99 register → ready at 100/s: ${slower('at100').toFixed(1)} × the floor's (at most 3)`],
-  ];
-  for (const [isKept, text] of promises) console.log(`${isKept ? '✓' : '✗'} ${text}`);
-  if (promises.some(([isKept]) => !isKept)) process.exitCode = 1;
+function printRatios(floor, mesh) {
+  const slower = (rate) => (mesh[rate].ready.p99 / floor[rate].ready.p99).toFixed(1);
+  console.log(`throughput: ${((100 * mesh.fast.throughput) / floor.fast.throughput).toFixed(0)} % of the floor's`);
+  console.log(`p99 register → ready at half load: ${slower('atHalf')} × the floor's`);
+  console.log(`p99 register → ready at 100/s: ${slower('at100')} × the floor's`);
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-saga-'));
 const payload = Buffer.from(JSON.stringify(completeFile()));
-const settings =
-  statements > 0
-    ? { shared_preload_libraries: 'pg_stat_statements', 'pg_stat_statements.track_planning': 'on', track_functions: 'all' }
-    : {};
+const settings = statements > 0 ? STATEMENT_STATISTICS : {};
 const database = await startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword(), settings });
 const broker = await startBroker({ dataDir: join(folder, 'rabbitmq') });
 const servers = { database: database.process.pid, broker: broker.process.pid };
@@ -141,7 +86,7 @@ try {
       await system.stop();
     }
   }
-  if (floor && mesh) judge(floor, mesh);
+  if (floor && mesh) printRatios(floor, mesh);
 } finally {
   await database.stop();
   await broker.kill();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
-const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
+export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 
 async function untilAnnounced(folder, supervisor, terminal) {
   for (;;) {
@@ -21,11 +21,11 @@ async function untilAnnounced(folder, supervisor, terminal) {
 }
 
 /** `npm start` in `folder` with these settings; resolves when it is ready. */
-export async function startSystem(folder, env = {}) {
+export async function startSystem(folder, env = {}, repository = REPOSITORY) {
   const terminal = join(folder, 'terminal.log');
   const output = openSync(terminal, 'a');
   const supervisor = spawn(process.execPath, ['deploy/local/start.mjs'], {
-    cwd: REPOSITORY,
+    cwd: repository,
     env: { ...process.env, SAFEGUARD_DATA: folder, SAFEGUARD_DEMO_CASES: 'false', NO_COLOR: '1', ...env },
     stdio: ['ignore', output, output],
   });
