@@ -27,7 +27,7 @@ export class Inbox {
     if (received.length === 0) return;
     const byId = new Map<string, Received<T>>();
     for (const message of received) if (!byId.has(message.id.toLowerCase())) byId.set(message.id.toLowerCase(), message);
-    await this.transactions.run(SYSTEM, async (tx) => {
+    await this.transactions.byKey.run(SYSTEM, async (tx) => {
       // In order of id: two batches that share messages wait for each other instead of dying of each other.
       const result: unknown = await tx.query(MARK, [[...byId.keys()].sort(), this.clock.now()]);
       const marked = new Set((result as { message_id: string }[]).map((row) => row.message_id));

@@ -65,7 +65,18 @@ const settingsOf = ({ organisation, userId, roles }: AccessContext): Readonly<Re
 
 /** The one way to write: everything inside `work` commits together or not at all. */
 export class Transactions {
-  constructor(private readonly dataSource: DataSource) {}
+  constructor(
+    private readonly dataSource: DataSource,
+    private readonly reusesPlans = false,
+  ) {}
+
+  /**
+   * For work that finds its rows by key: each connection plans a statement once. PostgreSQL would plan many of them again on every call,
+   * which takes longer than running them. Not for lists and searches, where the best plan for an optional filter depends on its value.
+   */
+  get byKey(): Transactions {
+    return new Transactions(this.dataSource, true);
+  }
 
   /**
    * Runs `work` in one READ COMMITTED transaction in the given context and returns its result after the commit.
@@ -101,7 +112,7 @@ export class Transactions {
     try {
       const client = (await runner.connect()) as PoolClient;
       try {
-        await begin(client, runner, context);
+        await begin(client, runner, context, this.reusesPlans);
         contexts.set(runner.manager, context);
         afterCommitJobs.set(runner.manager, jobs);
         result = await work(runner.manager);
@@ -137,10 +148,11 @@ const isReleased = (error: unknown): boolean =>
   error instanceof QueryRunnerAlreadyReleasedError || error instanceof QueryRunnerProviderAlreadyReleasedError;
 
 /** One round trip opens the transaction and sets its context; TypeORM's own start would take four. */
-async function begin(client: PoolClient, runner: QueryRunner, context: AccessContext): Promise<void> {
+async function begin(client: PoolClient, runner: QueryRunner, context: AccessContext, reusesPlans: boolean): Promise<void> {
   const configs = Object.entries(settingsOf(context)).map(
     ([name, value]) => `set_config('app.${name}', ${client.escapeLiteral(value)}, true)`,
   );
+  if (reusesPlans) configs.push("set_config('plan_cache_mode', 'force_generic_plan', true)");
   await client.query(`BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ${configs.join(', ')}`);
   // `save()` looks at this to open no transaction of its own.
   Object.assign(runner, { isTransactionActive: true, transactionDepth: 1 });

@@ -25,7 +25,7 @@ export class StandingService {
   ) {}
 
   async answer(question: RiskReviewStandingQuestion): Promise<StandingAnswer> {
-    const reasons = await this.transactions.run(SYSTEM, async (tx) => {
+    const reasons = await this.transactions.byKey.run(SYSTEM, async (tx) => {
       const today = dayOf(this.clock.now());
       const row = await standingRow(tx, question.caseRef, question.reviewId);
       if (row === undefined) return ['review-unknown'];

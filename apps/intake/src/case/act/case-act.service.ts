@@ -87,7 +87,12 @@ export class CaseActService {
     work: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<T>>,
     newcomers?: Newcomers,
   ): Promise<T & CaseAnswer> {
-    return this.withKeys(caller, of, () => this.transactions.answer(caller, (tx) => this.performWithin(tx, caller, of, work)), newcomers);
+    return this.withKeys(
+      caller,
+      of,
+      () => this.transactions.byKey.answer(caller, (tx) => this.performWithin(tx, caller, of, work)),
+      newcomers,
+    );
   }
 
   /**
@@ -149,12 +154,9 @@ export class CaseActService {
 
   /** The case under its lock, checked against what the caller read. */
   async lock(tx: Tx, caller: Caller, of: OfCase): Promise<CaseSnapshot> {
-    const found = await findCase(tx, of.caseRef);
-    if (found === undefined) throw notFound();
-    const { returnId } = found;
-    const loaded = await this.states.load(tx, of.wholeParty === true ? await partyOf(tx, returnId) : [returnId]);
-    const standing = loaded.find((each) => each.returnId === returnId);
+    const standing = await (of.wholeParty === true ? this.loadWithParty(tx, of.caseRef) : this.states.loadByReference(tx, of.caseRef));
     if (standing === undefined) throw notFound();
+    const { returnId } = standing;
     await requireRolesOnCase(tx, caller, { returnId, authority: standing.organisation }, of.right);
     if (standing.submittedAt === null) throw new Problem('not-submitted', 409, 'This case is a draft. Submit it first.');
     if (of.revision !== undefined && of.revision !== standing.revision) throw changedSince(standing);
@@ -167,6 +169,13 @@ export class CaseActService {
       if (!marks.every((mark) => read.has(mark))) throw changedSince(standing);
     }
     return standing;
+  }
+
+  private async loadWithParty(tx: Tx, caseRef: string): Promise<CaseSnapshot | undefined> {
+    const found = await findCase(tx, caseRef);
+    if (found === undefined) return undefined;
+    const party = await this.states.load(tx, await partyOf(tx, found.returnId));
+    return party.find(({ returnId }) => returnId === found.returnId);
   }
 
   roleOf(tx: Tx, { returnId }: CaseSnapshot, personRef: string): ReturnType<typeof personRole> {
@@ -193,7 +202,7 @@ export class CaseActService {
     of: OfCase,
     refuse: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Found>,
   ): Promise<{ readonly standing: CaseSnapshot; readonly now: Date; readonly found: Found }> {
-    return this.transactions.run(caller, async (tx) => {
+    return this.transactions.byKey.run(caller, async (tx) => {
       const standing = await this.lock(tx, caller, of);
       const now = this.clock.now();
       return { standing, now, found: await refuse(tx, standing, now) };

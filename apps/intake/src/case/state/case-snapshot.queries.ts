@@ -299,3 +299,12 @@ export async function loadCaseSnapshots(tx: Tx, returnIds: readonly string[], un
   const rows: unknown = await tx.query('SELECT * FROM case_snapshots($1::uuid[], $2)', [[...new Set(returnIds)], unverifiedNeedsSignature]);
   return (rows as Row[]).map(standingOf);
 }
+
+/** The same for one return, by its public reference. */
+export async function loadCaseSnapshot(tx: Tx, caseRef: string, unverifiedNeedsSignature: boolean): Promise<CaseSnapshot | undefined> {
+  const [row] = await tx.query<Row[]>('SELECT * FROM case_snapshots(ARRAY(SELECT return_id FROM planned_return WHERE case_ref = $1), $2)', [
+    caseRef,
+    unverifiedNeedsSignature,
+  ]);
+  return row && standingOf(row);
+}

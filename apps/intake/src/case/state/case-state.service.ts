@@ -3,7 +3,7 @@ import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { IntakeConfig } from '../../intake.config.js';
 import type { CaseSnapshot } from './case-snapshot.js';
-import { loadCaseSnapshots } from './case-snapshot.queries.js';
+import { loadCaseSnapshot, loadCaseSnapshots } from './case-snapshot.queries.js';
 import { addressedToInvited, namingInvited, whoIsInvited } from './invited.queries.js';
 import { mayBeCountedOn, mayBeParted, withPartings } from './family-separation.js';
 import { deriveState } from './return-state.js';
@@ -29,6 +29,11 @@ export class CaseStateService {
   /** Locks the returns in order of id until the transaction ends and reads what they stand on. Empty for what the caller may not see. */
   load(tx: Tx, returnIds: readonly string[]): Promise<CaseSnapshot[]> {
     return loadCaseSnapshots(tx, returnIds, this.config.INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE === 'true');
+  }
+
+  /** The same for one return, by its public reference. */
+  loadByReference(tx: Tx, caseRef: string): Promise<CaseSnapshot | undefined> {
+    return loadCaseSnapshot(tx, caseRef, this.config.INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE === 'true');
   }
 
   /**

@@ -54,7 +54,7 @@ export class ReturnViewService {
 
   /** One return as it stands; looking is on record. `not-found` 404 also for what is not yours. */
   async get(caller: Caller, caseRef: string, right: Act = 'return.read'): Promise<ReturnView> {
-    const { returnId, sealed, viewWith } = await this.transactions.run(caller, async (tx) => {
+    const { returnId, sealed, viewWith } = await this.transactions.byKey.run(caller, async (tx) => {
       const found = await seenCase(tx, caller, caseRef, right);
       const [standing] = await this.states.load(tx, [found.returnId]);
       if (standing === undefined) throw notFound();

@@ -13,32 +13,18 @@ export async function nextAttempt(tx: Tx, returnId: string, revision: number): P
 }
 
 /** Accounts that issued evidence of this kind which still stands: separation of duties reads it (docs/concepts/data-protection.md). */
-export async function issuersOf(tx: Tx, returnId: string, kind: 'EV-01' | 'EV-34'): Promise<string[]> {
-  const rows = await tx.query<{ issuer_user: string }[]>(
-    `SELECT DISTINCT e.issuer_user FROM evidence e
-      WHERE e.return_id = $1 AND e.kind = $2 AND e.issuer_user IS NOT NULL
-        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`,
-    [returnId, kind],
-  );
-  return rows.map((row) => row.issuer_user);
-}
+const issuersOf = (kind: 'EV-01' | 'EV-34'): string => `SELECT DISTINCT e.issuer_user FROM evidence e
+      WHERE e.return_id = $1 AND e.kind = '${kind}' AND e.issuer_user IS NOT NULL
+        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`;
 
 /** Accounts that put an objection to this return aside, in whole or in part. */
-export async function resolversOf(tx: Tx, returnId: string): Promise<string[]> {
-  const rows = await tx.query<{ resolved_by: string }[]>(
-    "SELECT DISTINCT resolved_by FROM objection_resolution WHERE return_id = $1 AND outcome <> 'upheld'",
-    [returnId],
-  );
-  return rows.map((row) => row.resolved_by);
-}
+const RESOLVERS = "SELECT DISTINCT resolved_by FROM objection_resolution WHERE return_id = $1 AND outcome <> 'upheld'";
 
 /**
  * Accounts that let this return go on: ended a stop or a suspension that held it, reviewed earlier files, lifted a safeguard of the
  * current revision, or took back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
  */
-export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
-  const rows = await tx.query<{ freed_by: string }[]>(
-    `SELECT e.ended_by AS freed_by FROM stop_end e WHERE e.return_id = $1
+const FREERS = `SELECT e.ended_by FROM stop_end e WHERE e.return_id = $1
      UNION SELECT a.recorded_by FROM act a WHERE a.return_id = $1 AND a.kind = 'review-earlier-files'
      UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
       WHERE t.return_id = $1 AND e.outcome = 'adverse'
@@ -52,25 +38,45 @@ export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
       WHERE p.return_id = $1
      UNION SELECT a.recorded_by FROM decision d JOIN act a ON a.return_id = d.return_id AND a.recorded_by <> d.decided_by
         AND (a.retracts = d.act_id OR a.act_id = (SELECT v.act_id FROM return_revision v WHERE v.return_id = d.return_id AND v.revision = refused_through(d.return_id, d.revision) + 1))
-      WHERE d.return_id = $1 AND d.outcome = 'refuse'`,
-    [returnId],
-  );
-  return rows.map((row) => row.freed_by);
-}
+      WHERE d.return_id = $1 AND d.outcome = 'refuse'`;
 
 const TURNS_OF_STEPS = { first: 'decision', second: 'second-signature', reconfirmation: 'reconfirmation' } as const satisfies Record<
   SigningStep,
   TurnAbout
 >;
 
-/** Whether whoever is behind this account stood on another side of the return: as the guard of the database judges it, who knows deputies and second accounts. */
-export async function isOnOtherSide(tx: Tx, returnId: string, step: SigningStep, userId: string): Promise<boolean> {
-  const rows = await tx.query<{ barred: readonly string[] }[]>('SELECT accounts_barred_from_step($1, $2, ARRAY[$3::text]) AS barred', [
-    TURNS_OF_STEPS[step],
-    returnId,
-    userId,
-  ]);
-  return rows[0]?.barred.length !== 0;
+export interface ConsentStatus {
+  /** Somebody who travels no longer agrees, and no consent of a later day speaks for that person. */
+  readonly isConsentMissing: boolean;
+  /** When a consent to this return last ended, in whatever words it was recorded; null: never. */
+  readonly consentWithdrawnAt: Date | null;
+}
+
+const CONSENT = 'coalesce(is_consent_missing($1), true) AS "isConsentMissing", consent_withdrawn_at($1) AS "consentWithdrawnAt"';
+
+export async function consentStatus(tx: Tx, returnId: string): Promise<ConsentStatus> {
+  const [row] = await tx.query<[ConsentStatus]>(`SELECT ${CONSENT}`, [returnId]);
+  return row;
+}
+
+interface SigningFacts extends ConsentStatus {
+  readonly assessors: string[];
+  readonly resolvers: string[];
+  readonly freers: string[];
+  readonly noteAuthors: string[];
+  /** The account's owner had a conflicting role on the return, as judged by the database guard, which knows deputies and second accounts. */
+  readonly hasConflictingRole: boolean;
+}
+
+const SIGNING_FACTS = `
+  SELECT ARRAY(${issuersOf('EV-01')}) AS assessors, ARRAY(${RESOLVERS}) AS resolvers, ARRAY(${FREERS}) AS freers,
+         ARRAY(${issuersOf('EV-34')}) AS "noteAuthors", ${CONSENT},
+         accounts_barred_from_step($2, $1, ARRAY[$3::text]) IS DISTINCT FROM '{}' AS "hasConflictingRole"`;
+
+/** Everything besides the case snapshot that decides whether this account may sign, in one round trip. */
+export async function signingFacts(tx: Tx, returnId: string, step: SigningStep, userId: string): Promise<SigningFacts> {
+  const [row] = await tx.query<[SigningFacts]>(SIGNING_FACTS, [returnId, TURNS_OF_STEPS[step], userId]);
+  return row;
 }
 
 /** What was answered for one return of a request of many, if an earlier try of the same request got that far. */
@@ -80,18 +86,6 @@ export async function answeredItem<T>(tx: Tx, item: AnswerKey): Promise<T | unde
     [item.organisation, item.userId, item.key, item.knownAs],
   );
   return rows[0]?.answer;
-}
-
-/** When a consent to this return last ended, in whatever words it was recorded; null: never. */
-export async function consentWithdrawnAt(tx: Tx, returnId: string): Promise<Date | null> {
-  const rows = await tx.query<{ at: Date | null }[]>('SELECT consent_withdrawn_at($1) AS at', [returnId]);
-  return rows[0]?.at ?? null;
-}
-
-/** Whether somebody who travels no longer agrees, and no consent of a later day speaks for that person. */
-export async function isConsentMissing(tx: Tx, returnId: string): Promise<boolean> {
-  const rows = await tx.query<{ missing: boolean }[]>('SELECT is_consent_missing($1) AS missing', [returnId]);
-  return rows[0]?.missing ?? true;
 }
 
 export interface Signature {

@@ -118,7 +118,7 @@ export class AgeingService implements OnModuleInit {
 
   /** A look without a lock. */
   private isOutdated({ returnId, organisation }: AgeingCase, differs: (file: CaseFile) => boolean): Promise<boolean> {
-    return this.transactions.run(forOrganisation(organisation, 'ageing'), async (tx) => {
+    return this.transactions.byKey.run(forOrganisation(organisation, 'ageing'), async (tx) => {
       const file = (await this.files.open(tx, returnId))?.file;
       return file !== undefined && (differs(file) || (await holdsFallenYes(tx, returnId, file)));
     });

@@ -82,7 +82,7 @@ export class ConfirmationService {
   private async handle(entries: readonly Entry[]): Promise<readonly Outcome<ConfirmationView>[]> {
     const [first] = entries;
     if (first === undefined) return [];
-    return this.transactions.run(first.caller, async (tx) => {
+    return this.transactions.byKey.run(first.caller, async (tx) => {
       const { cases, found, capacities } = await asSystem(tx, () => this.gather(tx, entries));
       const at = this.clock.now();
       const outcomes = found.map((each) => ('error' in each ? each : this.take(each, capacities, at)));

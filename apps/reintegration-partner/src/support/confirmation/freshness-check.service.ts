@@ -51,7 +51,7 @@ export class FreshnessCheckService {
   }
 
   private look(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
-    return this.transactions.run(SYSTEM, async (tx) => {
+    return this.transactions.byKey.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const caseRef = question.caseRef.toLowerCase();
       // Without a lock: an answer never makes others wait, and whatever it misses is told by its own message.
