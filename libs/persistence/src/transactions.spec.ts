@@ -51,6 +51,16 @@ describe('Transactions', () => {
     expect(outside.flat().every((row) => !row.organisation)).toBe(true);
   });
 
+  test('byKey reuses plans within its own transactions only', async () => {
+    const single = await new DataSource({ type: 'postgres', url: database.url('notification_app'), poolSize: 1 }).initialize();
+    const onOneConnection = new Transactions(single);
+    const mode = async (tx: Tx): Promise<unknown> => (await tx.query('SHOW plan_cache_mode'))[0].plan_cache_mode;
+    await single.query('SET plan_cache_mode = auto');
+    const modes = [await onOneConnection.byKey.run(OLGA, mode), await onOneConnection.run(OLGA, mode)];
+    await single.destroy();
+    expect(modes).toEqual(['force_generic_plan', 'auto']);
+  });
+
   test('what goes on beside a part that failed writes nothing', async () => {
     let beside = Promise.resolve();
     const writeTwo = async (tx: Tx): Promise<void> => {
