@@ -88,8 +88,8 @@ export function unlistedCodes(stated: Facts, onFile: Facts = {}): FieldProblem[]
   return (Object.keys(stated) as FactName[]).flatMap((name) => {
     const declared: FactDeclaration = FACTS[name];
     if (declared.kind !== 'set' && declared.kind !== 'text') return [];
-    const taken = [declared.values, onFile[name]].flat();
-    if ([stated[name]].flat().every((code) => taken.includes(code))) return [];
+    const listed: readonly unknown[] = declared.values;
+    if ([stated[name]].flat().every((code) => listed.includes(code) || [onFile[name]].flat().includes(code))) return [];
     return [{ pointer: `/facts/${name}`, rule: 'fact-value', detail: `must be ${oneOf(declared.values)}` }];
   });
 }

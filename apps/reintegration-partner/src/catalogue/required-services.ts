@@ -64,7 +64,7 @@ export function requiredServices(
     for (const code of services) reasons.set(code, reasonsFor(neededWhen, reading));
   }
   for (const code of added) reasons.set(code, [...(reasons.get(code) ?? []), ADDED]);
-  return [...reasons].flatMap(([code, why]) => (why.length === 0 ? [] : [{ code, reasons: why }]));
+  return [...reasons].filter(([, why]) => why.length > 0).map(([code, why]) => ({ code, reasons: why }));
 }
 
 /** The facts for which a condition holds; none: it does not. */

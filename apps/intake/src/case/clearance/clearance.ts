@@ -106,5 +106,7 @@ export function clearance(standing: CaseSnapshot, at: Date): Clearance {
 
 /** Guard codes and what they are about, as one sorted list: reasons of a state, causes of a suspension. */
 export function codesOf(obstacles: readonly Obstacle[]): string[] {
-  return [...new Set(obstacles.flatMap(({ guard, about }) => [guard, ...about]))].sort();
+  const codes: string[] = [];
+  for (const { guard, about } of obstacles) codes.push(guard, ...about);
+  return [...new Set(codes)].sort();
 }

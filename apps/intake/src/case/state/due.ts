@@ -21,13 +21,14 @@ export function firstVisitDue({ review }: CaseSnapshot, arrival: ArrivalEvent): 
 }
 
 /** What somebody has to do by then: it stays due until it is done, however late. */
-function tasks({ current, ...standing }: CaseSnapshot, at: number): number[] {
+function tasks(standing: CaseSnapshot, at: number): number[] {
+  const { current } = standing;
   const overdueReview = current === null || standing.review !== null ? Infinity : dueAt('T-01', current.recordedAt).getTime();
-  const objections = standingObjections({ current, ...standing }).filter(({ resolution }) => resolution === null);
+  const objections = standingObjections(standing).filter(({ resolution }) => resolution === null);
   return [
     ...(current?.window ? [startOf(current.window.earliest).getTime() - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS] : []),
     ...objections.map(({ lodgedAt }) => dueAt('T-07', lodgedAt).getTime()),
-    ...examinationDue({ current, ...standing }),
+    ...examinationDue(standing),
     // Reviews come by themselves: only one that does not is anybody's business.
     ...(overdueReview <= at ? [overdueReview] : []),
   ];

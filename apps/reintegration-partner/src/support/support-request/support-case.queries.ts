@@ -255,7 +255,8 @@ export interface RequestRow {
 
 /** Returns the request number of each case. */
 export async function insertRequests(tx: Tx, rows: readonly RequestRow[], at: Date): Promise<Map<string, string>> {
-  const records = rows.map(({ need, ...row }) => ({ ...row, ...need, ...need.heads, ...need.window }));
+  // A property comes first: V8 needs microseconds for each one that follows a leading spread.
+  const records = rows.map(({ caseRef, need, ...row }) => ({ caseRef, ...row, ...need, ...need.heads, ...need.window }));
   const inserted = await tx.query<{ caseRef: string; number: string }[]>(
     `INSERT INTO support_request AS r (support_request_id, case_ref, revision, version, authority, country, region, earliest, latest,
        services, nobody_for, partners_asked, persons, children, adults, age_band, gender, companion_genders, languages, child_capable, accessibility,
