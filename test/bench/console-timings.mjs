@@ -39,15 +39,26 @@ export async function signedIn(browser, address, user) {
   return state;
 }
 
+/** Timed inside the page, because Playwright's own waiting looks only every half second. */
+function noteCompletion() {
+  const observer = new MutationObserver(() => {
+    if (!document.querySelector('main h1') || document.querySelector('main [role=status] .mantine-Loader-root')) return;
+    observer.disconnect();
+    // First thing after the next frame, so that it has been painted.
+    requestAnimationFrame(() => scheduler.postTask(() => (globalThis.completeAt = performance.now()), { priority: 'user-blocking' }));
+  });
+  observer.observe(document, { subtree: true, childList: true });
+}
+
 /** With nothing cached: when anything is seen, and when the screen with what it fetched is. */
 export async function firstPaint(browser, session, address) {
   const { page, close } = await opened(browser, session, { network: SLOW_4G, viewport: PHONE });
+  await page.addInitScript(noteCompletion);
   await page.goto(address, { waitUntil: 'commit' });
-  await page.locator('main h1').waitFor();
-  await page.locator('main [role=status] .mantine-Loader-root').waitFor({ state: 'detached' });
+  await page.waitForFunction(() => globalThis.completeAt !== undefined, undefined, { polling: 200 });
   const { painted, complete } = await page.evaluate(() => ({
     painted: performance.getEntriesByName('first-contentful-paint')[0].startTime,
-    complete: performance.now(),
+    complete: globalThis.completeAt,
   }));
   await close();
   return { painted, complete };
