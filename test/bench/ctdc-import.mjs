@@ -69,7 +69,7 @@ async function countReviewed({ pools }) {
 /** Resolves with the number of reviewed rows, once all are reviewed or a minute has passed without progress. */
 export async function untilReviewed(system, expected) {
   let reviewed = await countReviewed(system);
-  for (let still = 0; reviewed < expected && still < 120; ) {
+  for (let still = 0; reviewed < expected && still < 120;) {
     await pause(500);
     const now = await countReviewed(system);
     still = now > reviewed ? 0 : still + 1;
