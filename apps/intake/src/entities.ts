@@ -14,6 +14,8 @@ import { ReferralAccess } from './referral/referral-access.entity.js';
 import { AnonymousNotification } from './referral/referral-notification.entity.js';
 import { StoredRecord } from './referral/referral-record.entity.js';
 import { ReferralToken } from './referral/referral-token.entity.js';
+import { ReferralFigures } from './referral/statistics/referral-figures.entity.js';
+import { ReceivedPackage } from './referral/transnational/received-package.entity.js';
 import { ReferralFill } from './registration/referral-fill/referral-fill.entity.js';
 import { ReferralMatch } from './registration/referral-link/referral-match.entity.js';
 import { Referral } from './referral/referral.entity.js';
@@ -26,9 +28,11 @@ export const ENTITIES = [
   Draft,
   EmergencyAccess,
   ExternalReference,
+  ReceivedPackage,
   Referral,
   ReferralAccess,
   ReferralDraft,
+  ReferralFigures,
   ReferralFill,
   ReferralMatch,
   ReferralToken,

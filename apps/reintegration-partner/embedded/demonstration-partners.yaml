@@ -57,3 +57,21 @@ partners:
     placesEach: 8
     places:
       - { country: GE, label: Demonstration village, regions: [GE-TB], premises: [GE-TB] }
+  # A shelter in host countries, for people who are referred and are not returning.
+  - organisation: ngo-haven
+    name: Haven (demonstration)
+    status: vetted
+    registrationNumber: DEMO-4
+    languages: [en, fr, nl]
+    interpreterPaid: true
+    childLicensed: true
+    childPolicy: true
+    childStaffVetted: true
+    competences: [lgbti, minority]
+    specialisations: [trafficking, children, protection]
+    outcomeScore: 0.8
+    answerHours: 4
+    placesEach: 24
+    places:
+      - { country: GB, label: Demonstration shelter, premises: [GB-ENG] }
+      - { country: BE, label: Demonstration shelter, premises: [BE-BRU] }

@@ -41,6 +41,7 @@ test('demonstration partners are loaded once with enough for every service, and 
     const partners = await client.query('SELECT organisation, status FROM partner ORDER BY organisation');
     expect(partners.rows).toEqual([
       { organisation: 'ngo-harbour', status: 'vetted' },
+      { organisation: 'ngo-haven', status: 'vetted' },
       { organisation: 'ngo-lighthouse', status: 'vetted' },
       { organisation: 'ngo-village', status: 'vetted' },
     ]);
@@ -49,7 +50,7 @@ test('demonstration partners are loaded once with enough for every service, and 
     const services = await client.query(
       'SELECT country, count(DISTINCT code)::int AS services FROM partner_service JOIN partner_place USING (partner_place_id) GROUP BY 1 ORDER BY 1',
     );
-    expect(services.rows).toEqual(['AL', 'GE', 'MD', 'NG', 'UA'].map((country) => ({ country, services: 26 })));
+    expect(services.rows).toEqual(['AL', 'BE', 'GB', 'GE', 'MD', 'NG', 'UA'].map((country) => ({ country, services: 26 })));
 
     // Outside a demonstration they are suspended once, except where a real partner has taken over the organisation id.
     await client.query(`UPDATE partner SET name = 'Real village', registration_number = 'R-1' WHERE organisation = 'ngo-village'`);
@@ -58,6 +59,7 @@ test('demonstration partners are loaded once with enough for every service, and 
       await (await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]])).close();
     const after = await client.query('SELECT status, updated_at::date::text AS changed FROM partner ORDER BY organisation');
     expect(after.rows).toEqual([
+      { status: 'suspended', changed: '2028-03-02' },
       { status: 'suspended', changed: '2028-03-02' },
       { status: 'suspended', changed: '2028-03-02' },
       { status: 'vetted', changed: '2028-03-01' },

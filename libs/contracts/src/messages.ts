@@ -11,6 +11,7 @@ import {
   FollowUpRecorded,
 } from './arrival.messages.js';
 import { CountryRiskChanged } from './country-risk.messages.js';
+import { HostSupportChanged, HostSupportEnded, HostSupportRequested } from './host-support.messages.js';
 import { EvidenceLetterDue, EvidenceLetterQuestion, LetterDue, LetterQuestion, LetterText } from './letter.messages.js';
 import type { MessageClass } from './message.js';
 import { OrganisationCalendarArranged } from './organisation.messages.js';
@@ -82,6 +83,8 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     ReturnObjectionResolved,
     ReturnErased,
     EvidenceLetterDue,
+    HostSupportRequested,
+    HostSupportEnded,
   ].map((message) => ({ message, from: 'intake' })),
   ...[RiskReviewCompleted, RiskReviewsRenewed, CountryRiskChanged].map((message) => ({ message, from: 'country-risk' })),
   ...[
@@ -100,6 +103,7 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     FollowUpOverdue,
     ConcernRaised,
     LetterDue,
+    HostSupportChanged,
   ].map((message) => ({ message, from: 'reintegration-partner' })),
   ...[AttentionRaised, AttentionCleared].map((message) => ({ message, from: 'the service that detects the condition' })),
   ...[AlertRaised, AlertAcknowledged, AlertEscalated, OrganisationCalendarArranged].map((message) => ({ message, from: 'notification' })),
@@ -144,6 +148,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     FollowUpRecorded,
     FollowUpOverdue,
     ConcernRaised,
+    HostSupportChanged,
     OrganisationCalendarArranged,
   ],
   'country-risk': [
@@ -171,6 +176,8 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     ReturnHourChanged,
     ReturnRelated,
     ReturnErased,
+    HostSupportRequested,
+    HostSupportEnded,
     OrganisationCalendarArranged,
   ],
   notification: [

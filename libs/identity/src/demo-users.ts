@@ -36,6 +36,7 @@ export const DEMO_USERS = {
   'casper.caseworker': user('casper.caseworker', 'ngo-harbour', 'partner-caseworker'),
   'celia.coordinator': user('celia.coordinator', 'ngo-lighthouse', 'partner-coordinator'),
   'chidi.caseworker': user('chidi.caseworker', 'ngo-lighthouse', 'partner-caseworker'),
+  'hana.coordinator': user('hana.coordinator', 'ngo-haven', 'partner-coordinator'),
   'leo.liaison': user('leo.liaison', 'operations', 'partner-liaison'),
   'lena.liaison': user('lena.liaison', 'operations', 'partner-liaison'),
   'mona.monitor': user('mona.monitor', 'monitor-rapporteur', 'monitor'),

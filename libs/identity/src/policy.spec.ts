@@ -53,7 +53,7 @@ test('what asks for a fresh sign-in is for people', () => {
     'return.second-approve',
     'return.reconfirm',
     'return.lift',
-    ...['retract', 'decide', 'link', 'invite', 'send', 'close', 'export', 'erase'].map((act) => `referral.${act}`),
+    ...['retract', 'decide', 'link', 'invite', 'send', 'close', 'answer-package', 'export', 'erase'].map((act) => `referral.${act}`),
     'subscriber.remove',
     'account.invite',
   ];

@@ -154,6 +154,11 @@ export const POLICY = {
   // An identifier records only that consent was withdrawn.
   'referral.consent': { who: OUTSIDERS },
   'referral.assist': { who: { counsellor: 'invited' } },
+  'referral.read-contact': { who: SUPPORTING },
+  'referral.consent-to-send': { who: SIDE },
+  'referral.receive': { who: { identifier: 'own' } },
+  'referral.read-package': { who: { identifier: 'own' } },
+  'referral.answer-package': { who: { identifier: 'own' }, human: true, fresh: true },
   'referral.challenge': { who: SIDE },
   'referral.justice': { who: { representative: 'invited', guardian: 'invited' } },
   'referral.statistics': { who: { monitor: 'any', identifier: 'any', analyst: 'any' } },

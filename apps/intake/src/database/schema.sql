@@ -996,7 +996,7 @@ CREATE TABLE outbox (
   CONSTRAINT outbox_own_voice CHECK (NOT headers ?| '{CC,BCC}'::text[] AND
 CASE exchange
     WHEN ''::text THEN routing_key = 'intake.events'::text
-    ELSE (split_part(routing_key, '.'::text, 1) = ANY ('{attention,return,evidence-letter}'::text[])) AND NOT routing_key IS DISTINCT FROM (headers ->> 'cloudEvents:type'::text)
+    ELSE (split_part(routing_key, '.'::text, 1) = ANY ('{attention,return,evidence-letter,assistance}'::text[])) AND NOT routing_key IS DISTINCT FROM (headers ->> 'cloudEvents:type'::text)
 END),
   CONSTRAINT outbox_pkey PRIMARY KEY (outbox_id)
 );
@@ -1243,6 +1243,15 @@ CREATE TABLE referral_draft (
 );
 CREATE INDEX referral_draft_of_user ON referral_draft USING btree (user_id);
 
+-- The statistics of a quarter or year, as published: counted once, with small cells suppressed
+CREATE TABLE referral_figures (
+  mechanism text NOT NULL,
+  period text NOT NULL,
+  tables jsonb NOT NULL,
+  counted_at timestamp with time zone NOT NULL,
+  CONSTRAINT referral_figures_pkey PRIMARY KEY (mechanism, period)
+);
+
 -- The facts and evidence that linked referrals have put on a return
 CREATE TABLE referral_fill (
   return_id uuid NOT NULL,
@@ -1311,6 +1320,33 @@ CREATE TABLE referral_notification (
   exploitation_types text[] NOT NULL,
   CONSTRAINT referral_notification_pkey PRIMARY KEY (notification_id)
 );
+
+-- Packages from abroad. A row outlives its content and its file, so that a repeated package opens nothing
+CREATE TABLE referral_package (
+  inbox_id uuid NOT NULL,
+  sender text NOT NULL,
+  package_id uuid NOT NULL,
+  sender_name text NOT NULL,
+  sender_country text NOT NULL,
+  mechanism text NOT NULL,
+  organisation text NOT NULL,
+  state text NOT NULL,
+  -- Encrypted, as it arrived. Deleted when the package is answered, is revoked or expires
+  envelope jsonb,
+  received_at timestamp with time zone NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  answered_at timestamp with time zone,
+  answer_sent_at timestamp with time zone,
+  referral_id uuid,
+  CONSTRAINT referral_package_content CHECK ((envelope IS NOT NULL) = (state = 'received'::text)),
+  CONSTRAINT referral_package_once UNIQUE (sender, package_id),
+  CONSTRAINT referral_package_pkey PRIMARY KEY (inbox_id),
+  CONSTRAINT referral_package_referral_id_fkey FOREIGN KEY (referral_id) REFERENCES referral(referral_id) ON DELETE SET NULL,
+  CONSTRAINT referral_package_state CHECK (state = ANY (ARRAY['received'::text, 'accepted'::text, 'declined'::text, 'revoked'::text, 'expired'::text]))
+);
+CREATE INDEX referral_package_expiring ON referral_package USING btree (expires_at) WHERE state = 'received'::text;
+CREATE INDEX referral_package_of_keeper ON referral_package USING btree (organisation, inbox_id);
+CREATE INDEX referral_package_of_referral ON referral_package USING btree (referral_id) WHERE referral_id IS NOT NULL;
 
 CREATE TABLE referral_record (
   record_id uuid NOT NULL,

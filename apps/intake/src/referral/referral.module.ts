@@ -5,6 +5,9 @@ import { ReferralInvitations } from './access/referral-access.service.js';
 import { AnswerPageController } from './answer-link/answer-page.controller.js';
 import { AnswerPages } from './answer-link/answer-page.service.js';
 import { AnswerLinks } from './answer-link/answer-links.service.js';
+import { AssistanceConsumer } from './assistance/assistance.consumer.js';
+import { AssistanceController } from './assistance/assistance.controller.js';
+import { ReferralAssistance } from './assistance/assistance.service.js';
 import { ReferralFiles } from './file/referral-files.service.js';
 import { ReferralStore } from './file/referral-store.service.js';
 import { ReferralDrafts } from './form/referral-drafts.service.js';
@@ -31,6 +34,16 @@ import { Printouts, TRANSLATIONS } from './printouts/printouts.service.js';
 import { loadTranslations } from './printouts/translations.loader.js';
 import { ReferralReadingController } from './queue/referral-reading.controller.js';
 import { ReferralReader } from './queue/referral-reading.service.js';
+import { ReferralStatisticsController } from './statistics/referral-statistics.controller.js';
+import { ReferralStatistics } from './statistics/referral-statistics.service.js';
+import { ReferralStatisticsWorker } from './statistics/referral-statistics.worker.js';
+import { FocalPoints } from './transnational/focal-points.service.js';
+import { OutgoingPackages } from './transnational/outgoing-packages.service.js';
+import { PackageInboxController } from './transnational/package-inbox.controller.js';
+import { PackageInbox } from './transnational/package-inbox.service.js';
+import { PackageReceipt } from './transnational/package-receipt.service.js';
+import { PackageController } from './transnational/package.controller.js';
+import { PackageWorker } from './transnational/package.worker.js';
 import { ReferralWelfareController } from './welfare/welfare.controller.js';
 import { ReferralWelfare } from './welfare/welfare.service.js';
 
@@ -40,15 +53,20 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
 /** Layer 3: referral files. Returns read referrals, and a referral knows nothing of returns. */
 @Module({
   controllers: [
+    AssistanceConsumer,
+    AssistanceController,
     JusticeController,
     AnswerPageController,
     MechanismController,
     PrintoutsController,
+    PackageController,
+    PackageInboxController,
     ReferralAccessController,
     ReferralFormController,
     ReferralIdentificationController,
     ReferralLifecycleController,
     ReferralReadingController,
+    ReferralStatisticsController,
     ReferralWelfareController,
   ],
   providers: [
@@ -60,11 +78,17 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     },
     AnswerLinks,
     ClaimService,
+    FocalPoints,
     JusticeService,
     JusticeViewService,
     AnswerPages,
     Mechanisms,
     Printouts,
+    OutgoingPackages,
+    PackageInbox,
+    PackageReceipt,
+    PackageWorker,
+    ReferralAssistance,
     ReferralBackground,
     ReferralChallenges,
     ReferralDecisions,
@@ -75,6 +99,8 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     ReferralInvitations,
     ReferralLifecycle,
     ReferralReader,
+    ReferralStatistics,
+    ReferralStatisticsWorker,
     ReferralStore,
     ReferralWelfare,
     ReferralWorker,

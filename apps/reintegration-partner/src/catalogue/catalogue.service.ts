@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { FactsOnRecord, ServiceCode } from '@safeguard/contracts';
-import type { Heads, NeededService } from './need/support-need.js';
+import type { Heads, NeededService, SupportNeed } from './need/support-need.js';
 import type { ServiceTerms } from './service-catalogue.js';
 import { loadCatalogue } from './catalogue.loader.js';
 import { evidenceOf, requiredServices } from './required-services.js';
@@ -22,6 +22,12 @@ export class CatalogueService {
   terms(code: ServiceCode, heads: Heads): ServiceTerms {
     const entry = this.entry(code);
     return { keptDays: entry.keptDays, units: unitsOf(entry, heads) };
+  }
+
+  /** In the host country, places are kept for the requested days only. */
+  termsFor(code: ServiceCode, { heads, host }: SupportNeed): ServiceTerms {
+    const terms = this.terms(code, heads);
+    return host === undefined ? terms : { ...terms, keptDays: 1 };
   }
 
   /** What a revision requires, as of the day it was recorded. */

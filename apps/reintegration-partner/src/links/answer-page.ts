@@ -7,7 +7,7 @@ import type { Note, PartnerView } from '../support/support-request/offer-view.js
 import { TEXTS } from './all-texts.js';
 import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
-import { changeLines, countryName, dayText, doubtText, filled, requestLines, serviceName } from './wording.js';
+import { changeLines, countryName, dayText, doubtText, filled, requestLines, serviceName, textsFor } from './wording.js';
 
 /** A page and the status it goes with. */
 export interface Page {
@@ -52,12 +52,16 @@ export function shownOfRequest(view: PartnerView): string {
  * @param isRepeated an answer to an earlier amendment was not taken
  */
 export function answerPage(view: PartnerView, language: Language, isRepeated = false): string {
-  const said = TEXTS[language];
+  const said = textsFor(view, language);
   const services = Object.fromEntries(view.services.map(({ code }) => [code, serviceName(code, language)]));
   const seen = html`<input type="hidden" name="seen" value="${shownOfRequest(view)}" />`;
   const days = html`<label>${said.from}<input type="date" name="from" required /></label>
     <label>${said.to}<input type="date" name="to" required /></label>
     <label>${said.persons}<input type="number" name="persons" min="1" max="100" value="1" required /></label>`;
+  const negotiation = [
+    folded(said.other, form('counter-offer', said.send, [seen, days])),
+    folded(said.ask, form('question', said.send, choices('question', 'radio', said.questions))),
+  ];
   return pageOf(
     view,
     language,
@@ -67,8 +71,7 @@ export function answerPage(view: PartnerView, language: Language, isRepeated = f
       ${form('confirm', said.yes, seen)}
       <p>${said.yesMeans}</p>
       ${view.services.length < 2 ? undefined : folded(said.part, form('part', said.send, [seen, ...choices('service', 'checkbox', services)]))}
-      ${folded(said.other, form('counter-offer', said.send, [seen, days]))}
-      ${folded(said.ask, form('question', said.send, choices('question', 'radio', said.questions)))}
+      ${view.host === undefined ? negotiation : undefined}
       ${folded(said.no, form('decline', said.send, [seen, ...choices('reason', 'radio', said.reasons)]))}`,
   );
 }
@@ -79,7 +82,7 @@ export const shownOfPromise = ({ version, confirmation }: PartnerView): string =
 
 /** What this partner has confirmed: it says that it stands, or takes it back; of somebody who has left, that something is wrong. */
 export function promisePage(view: PartnerView, language: Language, journey: Journey): string {
-  const said = TEXTS[language];
+  const said = textsFor(view, language);
   // It stays until another partner leads: nothing is left that could stand, and only a conflict of interest lets it go sooner.
   const isOver = view.confirmation?.state === 'staying';
   const reasons = isOver ? { 'conflict-of-interest': said.reasons['conflict-of-interest'] } : said.reasons;
@@ -107,7 +110,7 @@ export function supersededPage(view: PartnerView, language: Language, mayWithdra
     language,
     view.number,
     html`<p>${said.superseded}</p>
-      ${alarm('concern', said.worried)} ${alarm('not-met', said.arrivals['not-met'])}
+      ${view.host === undefined ? [alarm('concern', said.worried), alarm('not-met', said.arrivals['not-met'])] : undefined}
       ${mayWithdraw ? folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', said.reasons))) : undefined}`,
   );
 }

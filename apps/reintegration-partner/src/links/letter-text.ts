@@ -3,9 +3,8 @@ import type { Language } from '@safeguard/pages';
 import type { LetterKind } from '../support/support-request/support-case.js';
 import { meets } from '../support/support-request/offer-view.js';
 import type { PartnerView } from '../support/support-request/offer-view.js';
-import { TEXTS } from './all-texts.js';
 import type { Journey } from './journey.js';
-import { changedParts, countryName, dayText, doubtText, filled } from './wording.js';
+import { changedParts, countryName, dayText, doubtText, filled, textsFor } from './wording.js';
 
 /** First strong isolate … pop: a number or address stays in one piece whatever direction the sentence around it has. */
 const isolated = (text: string): string => `\u2068${text}\u2069`;
@@ -20,7 +19,7 @@ export function letterText(
   language: Language,
   token: string,
 ): { readonly subject: string; readonly text: string; readonly html: string } {
-  const said = TEXTS[language];
+  const said = textsFor(view, language);
   const country = countryName(view.country, language);
   const asked = filled(said.asked, { country });
   const opening = {

@@ -5,6 +5,8 @@ import type { NoteAnswer, Question } from '../support/thread/note.js';
 /** Everything a partner reads in a letter or behind its link, in one language. Names in braces are replaced. */
 export interface Texts {
   readonly asked: string;
+  /** For a request in the host country, instead of `asked`, `promised` and `weeks`. */
+  readonly host: Readonly<Record<'asked' | 'promised' | 'days' | 'urgent', string>>;
   readonly reminder: string;
   readonly news: string;
   readonly promised: string;

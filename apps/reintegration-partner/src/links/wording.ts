@@ -13,6 +13,14 @@ import type { Texts } from './texts.js';
 export const filled = (text: string, values: Readonly<Record<string, string>>): string =>
   text.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole);
 
+/** The texts for one request: those about a host request mention no return. */
+export function textsFor({ host, state }: PartnerView, language: Language): Texts {
+  const said = TEXTS[language];
+  if (host === undefined) return said;
+  const asked = host.urgent && state === 'open' ? `${said.host.asked} ${said.host.urgent}` : said.host.asked;
+  return { ...said, asked, promised: said.host.promised, weeks: said.host.days };
+}
+
 export const countryName = (code: string | null, language: Language): string =>
   code === null ? '–' : (new Intl.DisplayNames([language], { type: 'region' }).of(code) ?? code);
 
@@ -66,7 +74,7 @@ const servicesText = (codes: readonly ServiceCode[], language: Language): string
 
 /** The fields that an amendment can change, each with its label; null where there is nothing to say. */
 function fieldsOf(view: PartnerView, language: Language): Record<Field, [label: string, value: string | null]> {
-  const said = TEXTS[language];
+  const said = textsFor(view, language);
   const { country, region, plannedWeeks, gender, languages, excludedPlaces } = view;
   const comma = commaOf(language);
   const age = said.ages[view.ageBand as keyof Texts['ages']];
@@ -78,7 +86,7 @@ function fieldsOf(view: PartnerView, language: Language): Record<Field, [label: 
     languages: [said.languages, languages.length === 0 ? null : spoken],
     accessible: [said.accessible, view.accessibility.length === 0 ? null : said.answers.yes],
     excluded: [said.excluded, excludedPlaces.length === 0 ? null : excludedPlaces.map(regionName).join(comma)],
-    funding: [said.funding, fundingText(view.funding, said, language)],
+    funding: [said.funding, view.host === undefined ? fundingText(view.funding, said, language) : null],
   };
 }
 type Field = 'place' | 'weeks' | 'person' | 'languages' | 'accessible' | 'excluded' | 'funding';

@@ -29,12 +29,15 @@ import { ReturnEventService } from './return-event/return-event.service.js';
 import { CaseEffectsService } from './support-request/case-effects.service.js';
 import { DirectoryChangeService } from './support-request/directory-change.service.js';
 import { DueSupportService } from './support-request/due-support.service.js';
+import { HostRequestConsumer } from './support-request/host-request.consumer.js';
+import { HostRequestService } from './support-request/host-request.service.js';
 import { IntakeFactsService } from './support-request/intake-facts.service.js';
 import { MovedDatesService } from './support-request/moved-dates.service.js';
 import { NewAddressService } from './support-request/new-address.service.js';
 import { ReaffirmationService } from './support-request/reaffirmation.service.js';
 import { SendingService } from './support-request/sending.service.js';
 import { SupportCaseService } from './support-request/support-case.service.js';
+import { SupportOutbox } from './support-request/support-outbox.service.js';
 import { SupportRequestConsumer } from './support-request/support-request.consumer.js';
 import { SupportRequestController } from './support-request/support-request.controller.js';
 import { SupportRequestService } from './support-request/support-request.service.js';
@@ -55,6 +58,7 @@ import { NoteService } from './thread/note.service.js';
     FollowUpController,
     ConcernController,
     SupportRequestConsumer,
+    HostRequestConsumer,
     ReturnEventConsumer,
     FreshnessCheckConsumer,
     ArrivalTimeConsumer,
@@ -62,6 +66,8 @@ import { NoteService } from './thread/note.service.js';
     FindingsConsumer,
   ],
   providers: [
+    SupportOutbox,
+    HostRequestService,
     NewAddressService,
     SupportCaseService,
     MatchingService,
@@ -90,6 +96,7 @@ import { NoteService } from './thread/note.service.js';
     ReturnEventService,
   ],
   exports: [
+    HostRequestService,
     NewAddressService,
     SupportCaseService,
     ReaffirmationService,

@@ -413,6 +413,20 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'counsellor',
   },
+  'AL-56': {
+    trigger: 'assistance in the host country lacks a partner, or a confirmation was withdrawn',
+    severity: 'high',
+    audience: ['counsellor'],
+    acknowledgeWithin: { hours: 4 },
+    escalatesTo: 'identifier',
+  },
+  'AL-57': {
+    trigger: 'a transnational referral arrived, or one that was sent was declined or expired',
+    severity: 'warning',
+    audience: ['identifier'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

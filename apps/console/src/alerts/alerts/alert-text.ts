@@ -13,7 +13,7 @@ const TITLED = {
   'AL-04': ['child'],
   'AL-09': ['promise-in-doubt'],
   'AL-10': ['site-changed', 'newly-needed'],
-  'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed'],
+  'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed', 'assistance-ended'],
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
   'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'arrival-contradicted', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['somebody-missing', 'not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed', 'untraceable'],
@@ -31,7 +31,7 @@ const ON_UNKNOWNS = ['AL-02', 'AL-03', 'AL-04'] as const;
 type Title = (typeof TITLED)[keyof typeof TITLED][number] | `${(typeof ON_UNKNOWNS)[number]}.incomplete`;
 
 /** What ends that a partner holds or does something (docs/concepts/data-protection.md). */
-const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over', 'contact-changed'] as const;
+const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over', 'contact-changed', 'assistance-ended'] as const;
 /** Their `dueAt` is only the time to take them on, which a card says anyway. */
 const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];
 

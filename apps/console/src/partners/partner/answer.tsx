@@ -69,7 +69,7 @@ export function Answer({ request, givingUp, onDone }: Props) {
         </Title>
         {!provisional && (
           <Text size="sm">
-            {t('partner:request.answerBy')} {format.day(answerBy)}
+            {t('partner:request.answerBy')} {request.host?.urgent === true ? format.time(answerBy) : format.day(answerBy)}
           </Text>
         )}
       </div>
@@ -89,7 +89,7 @@ export function Answer({ request, givingUp, onDone }: Props) {
           <>
             {!isOther && confirmation}
             <Anchor component="button" type="button" ta="start" w="fit-content" onClick={() => setOther(!isOther)}>
-              {t(isOther ? 'other.back' : 'other')}
+              {t(isOther ? 'other.back' : request.host === undefined ? 'other' : 'other.decline')}
             </Anchor>
             {isOther && (
               <OtherAnswers

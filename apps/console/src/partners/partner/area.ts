@@ -10,6 +10,7 @@ export const PARTNER: Area = {
   worksOffline: true,
   parts: [
     () => import('./meeting.js'),
+    () => import('./host-contact.js'),
     () => import('../../shared/ui/region-select.js'),
     () => import('../../cases/case/hold.js'),
     () => import('../../cases/notes/case-notes.js'),

@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** Folded away: most promises are for everything, and made with one tap. */
-export function ConfirmationDetails({ request: { services }, details, say }: Props) {
+export function ConfirmationDetails({ request: { services, host }, details, say }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const [isOpen, setOpen] = useState(false);
   const name = (field: 'caseworker' | 'alternate') => ({
@@ -47,7 +47,7 @@ export function ConfirmationDetails({ request: { services }, details, say }: Pro
             ))}
           </Stack>
         </Checkbox.Group>
-        <Checkbox.Group
+        {host === undefined && (<Checkbox.Group
           label={t('details.conditions')}
           value={details.conditions ?? []}
           onChange={(chosen) => say({ ...details, conditions: chosen })}
@@ -57,7 +57,7 @@ export function ConfirmationDetails({ request: { services }, details, say }: Pro
               <Checkbox key={condition} value={condition} label={t(`terms:condition.${condition}`)} />
             ))}
           </Stack>
-        </Checkbox.Group>
+        </Checkbox.Group>)}
       </Stack>
     </Fieldset>
   );

@@ -23,7 +23,7 @@ interface Props {
 export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const { t } = useTranslation(['answer', 'terms']);
   const onBehalf = useOnBehalf(request.partnerId);
-  const [kind, setKind] = useState('');
+  const [kind, setKind] = useState(request.host === undefined ? '' : 'decline');
   const params = { path: { id: request.supportRequestId } };
   const decline = api.useMutation('post', '/api/support-requests/{id}/decline', {
     ...givingUp,
@@ -36,13 +36,13 @@ export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const error = decline.error ?? ask.error;
   return (
     <Stack>
-      <Radio.Group label={t('other.which')} value={kind} onChange={setKind}>
+      {request.host === undefined && (<Radio.Group label={t('other.which')} value={kind} onChange={setKind}>
         <Stack gap="xs" mt="xs">
           {KINDS.filter((each) => each !== 'dates' || request.plannedWeeks !== null).map((each) => (
             <Radio key={each} value={each} label={t(`other.${each}`)} />
           ))}
         </Stack>
-      </Radio.Group>
+      </Radio.Group>)}
       {kind === 'question' && (
         <Choice
           label={t('question')}

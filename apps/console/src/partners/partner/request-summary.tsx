@@ -67,7 +67,7 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
   return (
     <Stack component="dl" gap="sm" m={0}>
       <Line name={t('request.place')}>{fields.place}</Line>
-      <Line name={t('request.weeks')}>{plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}</Line>
+      <Line name={t(request.host === undefined ? 'request.weeks' : 'request.days')}>{plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}</Line>
       <Line name={t('request.person')}>{fields.person}</Line>
       {dependants !== undefined && <Line name={t('request.dependants')}>{format.number(dependants)}</Line>}
       <Line name={t('request.languages')}>{fields.languages}</Line>
@@ -77,7 +77,7 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
       )}
       <Line name={t('request.accessible')}>{fields.accessible}</Line>
       <Line name={t('request.excluded')}>{fields.excluded}</Line>
-      <Line name={t('request.funding')}>{fields.funding}</Line>
+      <Line name={t('request.funding')}>{request.host === undefined ? fields.funding : null}</Line>
     </Stack>
   );
 }

@@ -21,7 +21,12 @@ import type { SupportRequest } from './support-request.js';
 const Meeting = lazy(() => import('./meeting.js'));
 const ArrivalTime = lazy(() => import('./arrival-time.js'));
 const CaseNotes = lazy(() => import('../../cases/notes/case-notes.js'));
+const HostContact = lazy(() => import('./host-contact.js'));
 const Hold = lazy(async () => ({ default: (await import('../../cases/case/hold.js')).Hold }));
+
+/** A confirmed request for a return. A host request has no journey, arrival or case notes. */
+const isOfReturn = (request: SupportRequest): request is SupportRequest & { caseRef: string } =>
+  request.caseRef !== undefined && request.host === undefined;
 
 /** Nobody has left yet, and the days on which somebody would are not over: afterwards a concern calls everybody who can help. */
 const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
@@ -92,8 +97,8 @@ export function Screen() {
         <Loaded query={found}>
           {(request) => (
             <OnBehalf key={request.partnerId} partnerId={request.partnerId}>
-              {request.caseRef !== undefined && <Text fw={600}>{t('case', { reference: caseNumberOf(request.caseRef) })}</Text>}
-              {request.caseRef !== undefined && (
+              {isOfReturn(request) && <Text fw={600}>{t('case', { reference: caseNumberOf(request.caseRef) })}</Text>}
+              {isOfReturn(request) && (
                 <Arrival
                   caseRef={request.caseRef}
                   expectedAt={request.scheduledArrivalAt ?? null}
@@ -104,7 +109,7 @@ export function Screen() {
                   isToGuardian={request.toGuardian === true}
                 />
               )}
-              {request.caseRef !== undefined && (
+              {isOfReturn(request) && (
                 <Suspense>
                   {request.arrivalHour?.state !== undefined && mayAnswer && (
                     <ArrivalTime request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
@@ -112,7 +117,17 @@ export function Screen() {
                   {isPartner && <Meeting caseRef={request.caseRef} />}
                 </Suspense>
               )}
-              {request.caseRef !== undefined && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
+              {isOfReturn(request) && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
+              {request.host !== undefined && (
+                <Alert color="blue" role="note" title={t('host')}>
+                  {t('answer:host.explained')}
+                </Alert>
+              )}
+              {request.host !== undefined && request.caseRef !== undefined && isPartner && (
+                <Suspense>
+                  <HostContact assistanceId={request.caseRef} />
+                </Suspense>
+              )}
               {request.provisional && (
                 <Alert color="blue" role="note" title={t('provisional')}>
                   {t('answer:provisional')}
@@ -133,12 +148,12 @@ export function Screen() {
               )}
               {request.state !== 'confirmed' && !mayAnswer && <Text>{t('request.coordinator')}</Text>}
               <Thread notes={request.notes} />
-              {request.caseRef !== undefined && isPartner && isBeforeDeparture(request) && (
+              {isOfReturn(request) && isPartner && isBeforeDeparture(request) && (
                 <Suspense>
                   <Hold caseRef={request.caseRef} />
                 </Suspense>
               )}
-              {request.caseRef !== undefined && isPartner && (
+              {isOfReturn(request) && isPartner && (
                 <Suspense>
                   <CaseNotes caseRef={request.caseRef} dangerHref={mayHaveLeft(request) ? '#concern' : '#stop'} />
                 </Suspense>

@@ -32,6 +32,7 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
   const { supportRequestId, partnerId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
   const href = useAddressOfRequest()(supportRequestId, partnerId);
   const isLiaison = useIsLiaison();
+  const isHost = request.host !== undefined;
   const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
   const hour = hasArrived ? undefined : request.arrivalHour;
   const unsettled =
@@ -68,8 +69,9 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
           )}
           {number}
           {request.changes != null && ` · ${t('amended')}`}
-          {caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
-          {plannedWeeks !== null && ` · ${t('request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
+          {isHost && ` · ${t('host')}`}
+          {!isHost && caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
+          {plannedWeeks !== null && ` · ${t(isHost ? 'request.days' : 'request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
         </Text>
         <Text size="sm" c="dimmed" lineClamp={2}>
           {named.map((code) => t(`terms:${code}`)).join(' · ')}

@@ -226,7 +226,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -524,6 +524,51 @@ export interface paths {
                 };
             };
         };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/assistance/{assistanceId}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    assistanceId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AssistedPersonView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/consent-missing`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3479,7 +3524,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -3714,7 +3759,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -3949,7 +3994,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4184,7 +4229,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -7757,6 +7802,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referral-deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/jose+json": string;
+                    "application/octet-stream": string;
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PackageReceiptView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/package-unreadable`, `/problems/package-tampered`, `/problems/package-misaddressed`, `/problems/package-sender-unknown`, `/problems/package-expired`, `/problems/package-unknown`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referral-drafts": {
         parameters: {
             query?: never;
@@ -8238,6 +8331,227 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referral-packages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReceivedPackageListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/jose+json": string;
+                    "application/octet-stream": string;
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PackageReceiptView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/package-unreadable`, `/problems/package-tampered`, `/problems/package-misaddressed`, `/problems/package-sender-unknown`, `/problems/package-expired`, `/problems/package-unknown`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-packages/{inboxId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    inboxId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["OpenedPackageView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/package-state`, `/problems/package-sender-unknown` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-packages/{inboxId}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    inboxId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageAnswerDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReceivedPackageView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/package-state`, `/problems/package-sender-unknown` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-packages/{inboxId}/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    inboxId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageDeliveryDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AnswerDeliveryView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/package-state`, `/problems/recipient-unknown`, `/problems/package-not-delivered` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referral-receipts": {
         parameters: {
             query?: never;
@@ -8311,6 +8625,92 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-statistics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralStatisticsView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referral-statistics/self-assessment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SelfAssessmentListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -8634,6 +9034,136 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/assistance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AssistanceListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        /** Asks partners in the host country for services */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["AssistanceRequestDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/assistance/{assistanceId}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Ends a request before its last day and releases its places */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    assistanceId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralReasonsDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10436,6 +10966,237 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/package-consents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records consent to a foreign recipient (CN-10) with the parts that the person chose */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageConsentDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/packages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PackageListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        /** Creates a package. The `recordId` of the answer is its number */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/packages/{packageId}/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Signs, encrypts and delivers a package, or its revocation */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    packageId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageDeliveryDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PackageDeliveryView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state`, `/problems/package-not-delivered` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/packages/{packageId}/outcome": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Revokes a package, or records an answer that came another way */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                    packageId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PackageOutcomeDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/package-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -16651,7 +17412,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["RecipientView"];
+                        "application/json": components["schemas"]["NotificationRecipientView"];
                     };
                 };
                 /** @description Problem (RFC 9457) */
@@ -16688,7 +17449,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["RecipientView"];
+                        "application/json": components["schemas"]["NotificationRecipientView"];
                     };
                 };
                 /** @description Problem (RFC 9457) */
@@ -17380,7 +18141,7 @@ export interface paths {
                         "application/json": components["schemas"]["NoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/request-superseded` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request`, `/problems/request-superseded` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -17616,7 +18377,7 @@ export interface paths {
                         "application/json": components["schemas"]["NoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18769,7 +19530,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -18820,6 +19581,12 @@ export interface components {
             laterEdition: string | null;
             /** @description A first confirmation that waits for a second analyst */
             pending: components["schemas"]["PendingConfirmationView"] | null;
+        };
+        AnswerDeliveryView: {
+            /** @description A JWE in the flattened JSON serialisation */
+            envelope?: {
+                [key: string]: string;
+            };
         };
         AnswerDto: {
             /** @example RF-19 */
@@ -18932,6 +19699,18 @@ export interface components {
             whose: string;
             by: string | null;
         };
+        AssessedQuestionView: {
+            question: number;
+            /** @enum {string} */
+            pillar: "identification" | "support" | "inclusion" | "justice" | "governance";
+            /** @enum {string} */
+            answer: "yes" | "partly" | "no" | "unknown";
+            /** @description The field of the description from which the answer follows */
+            computedFrom: string | null;
+            /** @description It rests on a value that was not checked against a legal text */
+            unverified: boolean;
+            source: string | null;
+        };
         AssigneeView: {
             user: string;
             /** @enum {string} */
@@ -18945,6 +19724,84 @@ export interface components {
         AssignmentDto: {
             officer?: string;
             team?: string;
+        };
+        AssistanceListView: {
+            /** @description Newest first. Empty for a monitor */
+            items: components["schemas"]["AssistanceView"][];
+            /** @example BE */
+            country: string;
+            /** @description CN-02 is given, so confirming partners can read name and contact */
+            sharesContact: boolean;
+            /** @description For a counsellor: the usual next request */
+            proposal: components["schemas"]["AssistanceTermsView"] | null;
+        };
+        AssistanceProviderView: {
+            /** Format: uuid */
+            partnerId: string;
+            organisation: string;
+            name: string;
+            services: ("SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25")[];
+        };
+        AssistanceRequestDto: {
+            /**
+             * Format: date
+             * @description The first day of service: today or later
+             */
+            from: string;
+            /**
+             * Format: date
+             * @description The last day of service, at most 180 days after the first
+             */
+            until: string;
+            /** @description Left out: shelter or care placement, health check, counselling, legal aid, caseworker */
+            services?: ("SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25")[];
+            /** @description Partners must answer within four hours */
+            urgent?: boolean;
+            /**
+             * @description Left out: only partners that serve the whole country
+             * @example BE-BRU
+             */
+            region?: string;
+            /** @description Regions where the person is in danger */
+            excludedPlaces?: string[];
+            /** @description Children who stay with the person */
+            children?: number;
+        };
+        AssistanceTermsView: {
+            /** Format: date */
+            from: string;
+            /** Format: date */
+            until: string;
+            services: ("SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25")[];
+            urgent: boolean;
+        };
+        AssistanceView: {
+            /** Format: date */
+            from: string;
+            /** Format: date */
+            until: string;
+            services: ("SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25")[];
+            urgent: boolean;
+            /** Format: uuid */
+            assistanceId: string;
+            /** @example SR-000123 */
+            number: string | null;
+            /** @enum {string} */
+            state: "ended" | "confirmed" | "no-partner" | "partly-confirmed" | "requested";
+            /** Format: date-time */
+            requestedAt: string;
+            region: string | null;
+            excludedPlaces: string[];
+            children: number;
+            providers: components["schemas"]["AssistanceProviderView"][];
+            /** @description No suitable partner is left to ask */
+            nobodyFor: ("SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25")[];
+            /** @description A confirmation was withdrawn and has not been replaced */
+            lost: boolean;
+        };
+        AssistedPersonView: {
+            /** @description Names and contact only */
+            person: components["schemas"]["ReferralIdentityBody"];
         };
         AttachmentDto: {
             /** Format: uuid */
@@ -19811,6 +20668,14 @@ export interface components {
             items: components["schemas"]["LoggedDeliveryView"][];
             nextCursor?: string;
         };
+        DeliveryRecordView: {
+            /** @enum {string} */
+            channel: "api" | "file";
+            /** @enum {string} */
+            message: "referral" | "revocation";
+            /** Format: date-time */
+            at: string;
+        };
         DepartureAnswerDto: {
             /** Format: uuid */
             caseRef: string;
@@ -20544,6 +21409,15 @@ export interface components {
             /** Format: date */
             until: string | null;
         };
+        FocalPointView: {
+            mechanism: string;
+            title: string;
+            country: string;
+            /** @description Ed25519 public key, base64url */
+            signingKey: string;
+            /** @description X25519 public key, base64url */
+            encryptionKey: string;
+        };
         FollowUpPage: {
             items: components["schemas"]["FollowUpView"][];
             nextCursor?: string;
@@ -20609,6 +21483,18 @@ export interface components {
             /** @enum {string} */
             state: "planned" | "overdue" | "not-reached";
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+        };
+        ForeignReferralView: {
+            peer: string;
+            peerName: string;
+            country: string;
+            /** Format: uuid */
+            packageId: string;
+            /** @description Information only */
+            status?: components["schemas"]["PackageStatusDto"];
+            needs?: components["schemas"]["PackageNeedsDto"];
+            /** @description For representatives and guardians */
+            claims?: components["schemas"]["PackageClaimDto"][];
         };
         FreePlacesDto: {
             free: number;
@@ -20700,6 +21586,9 @@ export interface components {
             code: string;
             /** Format: date */
             day: string;
+        };
+        HostTermsDto: {
+            urgent: boolean;
         };
         HourAnswerDto: {
             /** Format: date-time */
@@ -21021,6 +21910,18 @@ export interface components {
         };
         IntakeQuestionDto: {
             question: string;
+        };
+        IntakeRecipientView: {
+            peer: string;
+            peerName: string;
+            country: string;
+            /** @description It needs CN-03 too, and receives nothing while asylum is unknown, wished for, pending or granted */
+            isOriginAuthority: boolean;
+            obstacles: ("no-consent" | "no-origin-consent" | "asylum")[];
+            /** @description What the person chose */
+            parts: ("identity" | "status" | "needs" | "claims")[];
+            /** @description It can be reached by API */
+            hasAddress: boolean;
         };
         IntakeWithdrawalDto: {
             /** Format: date-time */
@@ -21647,6 +22548,12 @@ export interface components {
             /** Format: uuid */
             noteId: string;
         };
+        NotificationRecipientView: {
+            /** @enum {string} */
+            language: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            timeZone: string;
+            quietHours: components["schemas"]["QuietHoursDto"] | null;
+        };
         NotifiedAnswerDto: {
             /** Format: uuid */
             caseRef: string;
@@ -21755,6 +22662,7 @@ export interface components {
             changes?: components["schemas"]["RequestChangesDto"] | null;
             /** Format: date-time */
             notifyAt?: string | null;
+            host?: components["schemas"]["HostTermsDto"];
             version: number;
             /** @enum {string} */
             state: "open" | "silent" | "confirmed";
@@ -21861,6 +22769,10 @@ export interface components {
             /** @enum {string|null} */
             lift: "first" | "second" | "overtaken" | null;
         };
+        OpenedPackageView: {
+            /** @description Without claims, which only a representative or guardian reads */
+            content: components["schemas"]["PackageContentDto"];
+        };
         OpenedPersonView: {
             /** Format: uuid */
             personRef: string;
@@ -21889,6 +22801,123 @@ export interface components {
             caseworker: string | null;
             alternate: string | null;
             conditions: ("arrival-by-day" | "notice-48h" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point")[];
+        };
+        PackageAnswerDto: {
+            /** @enum {string} */
+            answer: "accepted" | "declined";
+        };
+        PackageClaimDto: {
+            /** @enum {string} */
+            route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
+            country: string;
+            /** @enum {string} */
+            state: "considered" | "lodged" | "awarded" | "dismissed" | "appealed" | "paid" | "dismissed-final" | "waived" | "time-barred" | "unrecoverable";
+            /** @example EUR */
+            currency: string;
+            /** Format: date */
+            limitationDate?: string;
+            /** @description In minor units */
+            amountClaimed?: number;
+            /** @description In minor units */
+            amountAwarded?: number;
+            /** @description In minor units */
+            amountPaid?: number;
+        };
+        PackageConsentDto: {
+            /** @description The id of a registered recipient */
+            recipient: string;
+            /** @description Only what the person chose */
+            parts: ("identity" | "status" | "needs" | "claims")[];
+            /** @description Also gives CN-03: authorities of the country of origin may be told */
+            toOrigin?: boolean;
+        };
+        PackageContentDto: {
+            /** @description The person agreed to this referral */
+            con_Consent: boolean;
+            /** @enum {string} */
+            ageGroup: "adult" | "child" | "in-doubt";
+            identity?: components["schemas"]["PackageIdentityDto"];
+            status?: components["schemas"]["PackageStatusDto"];
+            needs?: components["schemas"]["PackageNeedsDto"];
+            claims?: components["schemas"]["PackageClaimDto"][];
+        };
+        PackageDeliveryDto: {
+            /**
+             * @description `api` posts it to the registered address; `file` returns it
+             * @enum {string}
+             */
+            channel: "api" | "file";
+        };
+        PackageDeliveryView: {
+            /** Format: uuid */
+            referralId: string;
+            /**
+             * Format: uuid
+             * @description The record that was added
+             */
+            recordId: string | null;
+            /** @enum {string} */
+            state: "closed" | "contested" | "refused" | "confirmed" | "reasonable-grounds" | "referred";
+            /** @description A JWE in the flattened JSON serialisation */
+            envelope?: {
+                [key: string]: string;
+            };
+        };
+        PackageDto: {
+            /** @description The id of a registered recipient */
+            recipient: string;
+            /** @description Only what the person chose */
+            parts: ("identity" | "status" | "needs" | "claims")[];
+        };
+        PackageIdentityDto: {
+            prs_FirstName?: string;
+            prs_SecondName?: string;
+            fullName?: string;
+            /** @description YYYY, YYYY-MM or YYYY-MM-DD */
+            prs_Birthdate?: string;
+            /** @enum {string} */
+            prs_Gender?: "Feminine" | "Masculine" | "TransgenderFeminine" | "TransgenderMasculine" | "NonConforming";
+            prs_Citizenship?: string[];
+            prs_MobilePhone?: string;
+            prs_Email?: string;
+            safeContact?: string;
+        };
+        PackageListView: {
+            /** @description The disclosure log, newest first */
+            items: components["schemas"]["SentPackageView"][];
+            /** @description Empty for a monitor */
+            recipients: components["schemas"]["IntakeRecipientView"][];
+            /** @description The package that opened this file */
+            received: components["schemas"]["ForeignReferralView"] | null;
+        };
+        PackageNeedsDto: {
+            /** @example vi */
+            prs_PrimaryLanguage?: string;
+            interpreterNeeded?: boolean;
+            dependants?: number;
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            services?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+        };
+        PackageOutcomeDto: {
+            reasons: string;
+            /**
+             * @description An answer that came another way, or your revocation
+             * @enum {string}
+             */
+            outcome: "accepted" | "declined" | "revoked";
+        };
+        PackageReceiptView: {
+            /** Format: uuid */
+            packageId: string;
+            /** @enum {string} */
+            message: "referral" | "answer" | "revocation";
+            /** @description False if it had arrived before */
+            isNew: boolean;
+        };
+        PackageStatusDto: {
+            /** @enum {string} */
+            vic_TraffickingStatus?: "PossibleVictimOfTrafficking" | "ActualVictimOfTrafficking" | "NotAVictimOfTrafficking";
+            vic_TypeOfExploitation?: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
         };
         PartView: {
             code: string;
@@ -22492,6 +23521,38 @@ export interface components {
             /** @enum {string} */
             evidenceState?: "holds" | "stated" | "adverse" | "missing";
         };
+        ReceivedPackageListView: {
+            /** @description Newest first */
+            items: components["schemas"]["ReceivedPackageView"][];
+            nextCursor: string | null;
+            /** @description Your own public keys, for others to register */
+            focalPoints: components["schemas"]["FocalPointView"][];
+        };
+        ReceivedPackageView: {
+            peer: string;
+            peerName: string;
+            country: string;
+            /** Format: uuid */
+            inboxId: string;
+            /** Format: uuid */
+            packageId: string;
+            mechanism: string;
+            /** @enum {string} */
+            state: "received" | "accepted" | "declined" | "revoked" | "expired";
+            /** Format: date-time */
+            receivedAt: string;
+            /** Format: date-time */
+            expiresAt: string;
+            /** Format: date-time */
+            answerSentAt: string | null;
+            /**
+             * Format: uuid
+             * @description The file that it opened
+             */
+            referralId: string | null;
+            /** @description The sender can be reached by API */
+            hasAddress: boolean;
+        };
         ReceiverView: {
             organisation: string;
             name: string | null;
@@ -22530,12 +23591,6 @@ export interface components {
             language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             timeZone?: string;
             quietHours?: components["schemas"]["QuietHoursDto"] | null;
-        };
-        RecipientView: {
-            /** @enum {string} */
-            language: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
-            timeZone: string;
-            quietHours: components["schemas"]["QuietHoursDto"] | null;
         };
         RecognisedNameView: {
             name: string;
@@ -22955,6 +24010,17 @@ export interface components {
             /** @enum {string} */
             outcome: "positive" | "negative";
         };
+        ReferralPeriodView: {
+            mechanism: string;
+            /**
+             * @description A quarter (M-19, M-20) or a year (M-21 to M-24)
+             * @example 2027-Q1
+             */
+            period: string;
+            /** Format: date-time */
+            countedAt: string;
+            tables: components["schemas"]["ReferralTableView"][];
+        };
         ReferralPermitDto: {
             reasons?: string;
             /** @enum {string} */
@@ -23017,7 +24083,7 @@ export interface components {
             /** Format: uuid */
             recordId: string;
             /** @enum {string} */
-            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts";
+            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts" | "assistance" | "assistance-state" | "assistance-end" | "package-choice" | "package" | "package-delivery" | "package-outcome" | "foreign-referral" | "foreign-claims";
             /** @description The codes and dates that were sent */
             facts: {
                 [key: string]: unknown;
@@ -23105,6 +24171,12 @@ export interface components {
             language: string;
             understood: boolean;
         };
+        ReferralRowView: {
+            /** @example ngo */
+            code: string;
+            /** @description Persons, median days, or an amount in minor units. null: suppressed */
+            value: number | null;
+        };
         ReferralScreeningBody: {
             /** @enum {string} */
             "deceived-about-work"?: "yes" | "no" | "unknown";
@@ -23171,6 +24243,10 @@ export interface components {
             /** @description A referral number, a document number, two words of a name, or one with a birth date */
             text: string;
         };
+        ReferralStatisticsView: {
+            /** @description Completed periods, newest first */
+            items: components["schemas"]["ReferralPeriodView"][];
+        };
         ReferralStepView: {
             id: string;
             /** @enum {string} */
@@ -23190,6 +24266,16 @@ export interface components {
             decidableBy: string[];
             missingOpinions: string[];
             lacksCooperation: boolean;
+        };
+        ReferralTableView: {
+            /** @enum {string} */
+            id: "referrals" | "notifications" | "decisions" | "decision-days" | "backlog" | "challenges" | "presumed.body" | "presumed.gender" | "presumed.age" | "presumed.citizenship" | "presumed.exploitation" | "identified.body" | "identified.gender" | "identified.age" | "identified.citizenship" | "identified.exploitation" | "protection" | "assistance" | "claims" | "amounts" | "non-punishment" | "match-authorities" | "match-results" | "packages-sent" | "packages-received";
+            /** @enum {string} */
+            code: "M-19" | "M-20" | "M-21" | "M-22" | "M-23" | "M-24";
+            /** @description Absent where the rows do not add up. null: suppressed */
+            total?: number | null;
+            /** @description Without empty rows */
+            rows: components["schemas"]["ReferralRowView"][];
         };
         ReferralView: {
             /** Format: uuid */
@@ -23461,7 +24547,7 @@ export interface components {
             /** @enum {string} */
             reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
             /** @enum {string} */
-            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
             olderThanMinutes?: number;
             why: string;
         };
@@ -23952,6 +25038,31 @@ export interface components {
         SeenDto: {
             seen?: string;
         };
+        SelfAssessmentListView: {
+            items: components["schemas"]["SelfAssessmentView"][];
+        };
+        SelfAssessmentView: {
+            mechanism: string;
+            title: string;
+            questions: components["schemas"]["AssessedQuestionView"][];
+            /** @description Of the description */
+            sources: string[];
+        };
+        SentPackageView: {
+            peer: string;
+            peerName: string;
+            country: string;
+            /** Format: uuid */
+            packageId: string;
+            /** @enum {string} */
+            state: "sent" | "accepted" | "declined" | "revoked" | "expired";
+            parts: ("identity" | "status" | "needs" | "claims")[];
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            expiresAt: string;
+            deliveries: components["schemas"]["DeliveryRecordView"][];
+        };
         SentRequestDto: {
             /** Format: uuid */
             supportRequestId: string;
@@ -24259,7 +25370,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info

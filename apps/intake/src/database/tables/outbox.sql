@@ -5,7 +5,7 @@ CREATE POLICY outbox_count ON outbox FOR SELECT TO intake_acts USING (true);
 CREATE POLICY outbox_say ON outbox FOR INSERT TO intake_acts
   WITH CHECK (
     exchange <> ''
-    AND routing_key ~ '^(return|attention|evidence-letter)[.]'
+    AND routing_key ~ '^(return|attention|evidence-letter|assistance)[.]'
     AND routing_key = (headers ->> 'cloudEvents:type')
     AND NOT headers ?| '{CC,BCC}'::text[]
   );

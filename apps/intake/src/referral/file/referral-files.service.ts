@@ -51,7 +51,7 @@ type AnswerWith<Result> = Result extends object ? ReferralAnswer & Result : Refe
 /** On a closed file, other actions are refused. These may add only the kinds marked `afterClosing`; a match can always be answered. */
 const AFTER_CLOSING: readonly Act[] = [
   ...(['referral.link', 'referral.invite', 'referral.retract', 'referral.consent'] as const),
-  ...(['referral.challenge', 'referral.decide', 'referral.erase'] as const),
+  ...(['referral.challenge', 'referral.decide', 'referral.erase', 'referral.assist'] as const),
 ];
 
 /** Whoever follows a signed link has no roles. The code that read the link has checked what it allows. */

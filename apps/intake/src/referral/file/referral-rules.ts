@@ -1,15 +1,17 @@
 import { addMonths } from '@safeguard/contracts';
 import type { ReferralState } from '@safeguard/contracts';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
+import { assistanceRule } from '../assistance/assistance.js';
 import { identificationRule } from '../identification/identification-rule.js';
 import { identificationOf } from '../identification/identification.js';
 import { claimRule } from '../justice/claim-rule.js';
+import { packageRule } from '../transnational/packages.js';
 import { welfareRule } from '../welfare/welfare-rule.js';
 import { closingOf, recordsOf } from './referral-file.js';
 import type { ReferralFile } from './referral-file.js';
 import type { ReferralAlert, ReferralRule } from './referral-rule.js';
 
-const REFERRAL_RULES: readonly ReferralRule[] = [identificationRule, claimRule, welfareRule];
+const REFERRAL_RULES: readonly ReferralRule[] = [identificationRule, claimRule, welfareRule, assistanceRule, packageRule];
 
 export interface Derived {
   readonly state: ReferralState;

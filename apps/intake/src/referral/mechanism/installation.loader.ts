@@ -30,7 +30,7 @@ export interface Installation {
   readonly referrers: ReadonlyMap<string, ReferrerKind>;
 }
 
-async function textOf(file: string): Promise<string> {
+export async function textOf(file: string): Promise<string> {
   let text = '';
   try {
     for await (const piece of decodeText(createReadStream(file))) text += piece;

@@ -1,7 +1,11 @@
+import { ASSISTANCE_KINDS } from '../assistance/assistance-kinds.js';
+import type { AssistanceRecords } from '../assistance/assistance-kinds.js';
 import { IDENTIFICATION_KINDS } from '../identification/identification-kinds.js';
 import type { IdentificationRecords } from '../identification/identification-kinds.js';
 import { JUSTICE_KINDS } from '../justice/justice-records.js';
 import type { JusticeRecords } from '../justice/justice-records.js';
+import { PACKAGE_KINDS } from '../transnational/package-kinds.js';
+import type { PackageRecords } from '../transnational/package-kinds.js';
 import { WELFARE_KINDS } from '../welfare/welfare-kinds.js';
 import type { WelfareRecords } from '../welfare/welfare-kinds.js';
 import { FILE_KINDS } from './file-kinds.js';
@@ -11,7 +15,7 @@ import type { MatchRecords } from './match-kinds.js';
 import type { KindsOf } from './record-kind.js';
 
 /** Every kind of record in a referral file. Row-level security, retraction, the file view and the export follow from this table. */
-export interface RecordTypes extends FileRecords, IdentificationRecords, JusticeRecords, MatchRecords, WelfareRecords {}
+export interface RecordTypes extends AssistanceRecords, FileRecords, IdentificationRecords, JusticeRecords, MatchRecords, PackageRecords, WelfareRecords {}
 
 export const RECORD_KINDS: KindsOf<RecordTypes> = {
   ...FILE_KINDS,
@@ -19,6 +23,8 @@ export const RECORD_KINDS: KindsOf<RecordTypes> = {
   ...JUSTICE_KINDS,
   ...MATCH_KINDS,
   ...WELFARE_KINDS,
+  ...ASSISTANCE_KINDS,
+  ...PACKAGE_KINDS,
 };
 
 export type RecordKind = keyof RecordTypes;

@@ -1,5 +1,6 @@
 import { UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, FactsOnRecord, ServiceCode } from '@safeguard/contracts';
+import { weeksAround } from '../calendar/days.js';
 
 /** A service the rules require, with the facts that required it; `added` when the officer did. */
 export interface NeededService {
@@ -49,7 +50,20 @@ export interface SupportNeed {
   readonly monitoringDeclined: boolean;
   /** The day on which the person left or was removed outside clearance; no fact of the revision. */
   readonly leftOn?: string | null;
+  /** Only for support in the host country. `window` is then the first and last day of service. */
+  readonly host?: { readonly urgent: boolean };
 }
+
+/** What is left of a host request: a partner that confirms today reserves no past days. Other needs are unchanged. */
+export function hostNeedFrom(need: SupportNeed, today: string): SupportNeed {
+  const { host, window } = need;
+  if (host === undefined || window === null || today <= window.earliest || today > window.latest) return need;
+  return { ...need, window: { earliest: today, latest: window.latest } };
+}
+
+/** Whole weeks hide the day of travel from a partner that has not confirmed. A host request has no journey to hide. */
+export const daysShown = ({ host }: SupportNeed, window: Window): { from: string; to: string } =>
+  host === undefined ? weeksAround(window) : { from: window.earliest, to: window.latest };
 
 export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftOn !== null;
 

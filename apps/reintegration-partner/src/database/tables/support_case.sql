@@ -3,7 +3,7 @@ CREATE POLICY support_case_seen ON support_case FOR SELECT
   USING (
     (SELECT acts_for_the_system())
     OR (SELECT has_role('monitor'))
-    AND authority <> (SELECT own_organisation())
+    AND authority NOT IN ((SELECT own_organisation()), '(host)')
     OR authority = (SELECT own_organisation())
     AND (SELECT has_role('officer', 'senior-officer'))
   );

@@ -5,7 +5,7 @@ CREATE POLICY support_request_seen ON support_request FOR SELECT
     AND (SELECT has_role('officer', 'senior-officer'))
     AND sees_case(case_ref)
     OR (SELECT has_role('monitor'))
-    AND authority <> (SELECT own_organisation())
+    AND authority NOT IN ((SELECT own_organisation()), '(host)')
     OR (SELECT has_role('partner-coordinator', 'partner-caseworker', 'partner-liaison'))
     AND was_offered(support_request_id, case_ref)
   );

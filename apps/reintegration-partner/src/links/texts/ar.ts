@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const ar: Texts = {
   asked: 'نطلب منكم دعم شخص من المقرر أن يعود إلى هذا البلد: {country}.',
+  host: {
+    asked: 'نطلب منكم مساعدة شخص موجود بالفعل في هذا البلد: {country}.',
+    promised: 'لقد أكدتم مساعدة شخص موجود في {country}.',
+    days: 'فترة المساعدة',
+    urgent: 'هذا الطلب عاجل. يرجى الرد خلال أربع ساعات.',
+  },
   reminder: 'لم يصلنا ردكم بعد.',
   news: 'أجابت السلطة على رسالتكم.',
   promised: 'لقد أكدتم دعم شخص عائد إلى {country}.',

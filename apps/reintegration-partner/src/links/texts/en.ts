@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const en: Texts = {
   asked: 'You are asked to provide reintegration support for a person returning to {country}.',
+  host: {
+    asked: 'You are asked to assist a person who is already in {country}.',
+    promised: 'You have confirmed assistance for a person in {country}.',
+    days: 'Period of assistance',
+    urgent: 'This request is urgent. Please answer within four hours.',
+  },
   reminder: 'We have no answer from you yet.',
   news: 'The authority has answered your question or proposal.',
   promised: 'You have confirmed support for a person returning to {country}.',

@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const es: Texts = {
   asked: 'Le pedimos que apoye a una persona que va a regresar a este país: {country}.',
+  host: {
+    asked: 'Le pedimos que asista a una persona que ya se encuentra en este país: {country}.',
+    promised: 'Ha confirmado la asistencia a una persona que se encuentra en este país: {country}.',
+    days: 'Periodo de asistencia',
+    urgent: 'Esta solicitud es urgente. Responda en un plazo de cuatro horas.',
+  },
   reminder: 'Todavía no tenemos su respuesta.',
   news: 'La autoridad le ha respondido.',
   promised: 'Ha confirmado el apoyo a una persona que retorna a este país: {country}.',

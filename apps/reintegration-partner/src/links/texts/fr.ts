@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const fr: Texts = {
   asked: 'Nous vous demandons de soutenir une personne qui doit retourner dans ce pays : {country}.',
+  host: {
+    asked: 'Nous vous demandons d’aider une personne qui se trouve déjà dans ce pays : {country}.',
+    promised: 'Vous avez confirmé votre aide à une personne qui se trouve dans ce pays : {country}.',
+    days: 'Période d’assistance',
+    urgent: 'Cette demande est urgente. Veuillez répondre dans les quatre heures.',
+  },
   reminder: 'Nous n’avons pas encore reçu votre réponse.',
   news: 'L’autorité vous a répondu.',
   promised: 'Vous avez confirmé votre soutien à une personne qui retourne dans ce pays : {country}.',

@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const ro: Texts = {
   asked: 'Vă rugăm să sprijiniți o persoană care urmează să se întoarcă în această țară: {country}.',
+  host: {
+    asked: 'Vă rugăm să acordați asistență unei persoane aflate deja în această țară: {country}.',
+    promised: 'Ați confirmat asistența pentru o persoană aflată în această țară: {country}.',
+    days: 'Perioada de asistență',
+    urgent: 'Această cerere este urgentă. Vă rugăm să răspundeți în patru ore.',
+  },
   reminder: 'Încă nu am primit răspunsul dumneavoastră.',
   news: 'Autoritatea v-a răspuns.',
   promised: 'Ați confirmat sprijinul pentru o persoană care se întoarce în această țară: {country}.',

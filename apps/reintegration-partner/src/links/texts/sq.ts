@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const sq: Texts = {
   asked: 'Ju lutemi të mbështesni një person që do të kthehet në këtë vend: {country}.',
+  host: {
+    asked: 'Ju lutemi të ndihmoni një person që ndodhet tashmë në këtë vend: {country}.',
+    promised: 'Keni konfirmuar ndihmën për një person që ndodhet në këtë vend: {country}.',
+    days: 'Periudha e ndihmës',
+    urgent: 'Kjo kërkesë është urgjente. Ju lutemi përgjigjuni brenda katër orësh.',
+  },
   reminder: 'Ende nuk kemi marrë përgjigjen tuaj.',
   news: 'Autoriteti ju është përgjigjur.',
   promised: 'Keni konfirmuar mbështetjen për një person që kthehet në këtë vend: {country}.',

@@ -2,6 +2,12 @@ import type { Texts } from '../texts.js';
 
 export const tr: Texts = {
   asked: 'Şu ülkeye dönecek bir kişiye destek vermeniz rica ediliyor: {country}.',
+  host: {
+    asked: 'Hâlihazırda şu ülkede bulunan bir kişiye yardım etmeniz rica ediliyor: {country}.',
+    promised: 'Şu ülkede bulunan bir kişi için yardımı onayladınız: {country}.',
+    days: 'Yardım dönemi',
+    urgent: 'Bu talep acildir. Lütfen dört saat içinde yanıtlayın.',
+  },
   reminder: 'Henüz yanıtınızı almadık.',
   news: 'Yetkili makam size yanıt verdi.',
   promised: 'Şu ülkeye dönecek bir kişi için desteği onayladınız: {country}.',

@@ -15,7 +15,7 @@ export interface DestinationCounts {
 }
 
 /** A case counts when it first names a country: the quarter of its registration may be counted for good by then. */
-const FIRST_WITH_COUNTRY = `r.country IS NOT NULL
+const FIRST_WITH_COUNTRY = `r.country IS NOT NULL AND r.host IS NULL
   AND NOT EXISTS (SELECT FROM support_request b WHERE b.case_ref = r.case_ref AND b.revision < r.revision AND b.country IS NOT NULL)`;
 const IN_TIME = '(f.reported_at <= f.overdue_at) IS TRUE';
 /** As `tellsOfHarm`: that nobody knows is no finding; what others say of somebody who cannot be reached is. */

@@ -16,6 +16,7 @@ import { NoteService } from '../../support/thread/note.service.js';
 import { QualityService } from '../statistics/quality.service.js';
 import { DirectoryChangeService } from '../../support/support-request/directory-change.service.js';
 import { DueSupportService } from '../../support/support-request/due-support.service.js';
+import { HostRequestService } from '../../support/support-request/host-request.service.js';
 import { SendingService } from '../../support/support-request/sending.service.js';
 
 /** Deadlines of offers, confirmations, arrivals and follow-ups, and changes of the directory that cases have to hear of. */
@@ -24,6 +25,7 @@ export class DueWorker extends DueTasks {
   constructor(
     support: DueSupportService,
     sending: SendingService,
+    hostRequests: HostRequestService,
     changes: DirectoryChangeService,
     arrivals: ArrivalService,
     followUps: FollowUpService,
@@ -40,6 +42,7 @@ export class DueWorker extends DueTasks {
     super(REINTEGRATION_PARTNER_DUE_POLL_MS, [
       { name: 'provisional requests', run: queues.unhurried((portions) => sending.sendRested(portions)) },
       { name: 'amendments', run: queues.unhurried((portions) => sending.announceDue(portions)) },
+      { name: 'host requests', run: (portions) => hostRequests.endExpired(portions) },
       { name: 'silence', run: queues.unhurried((portions) => support.passOnSilence(portions)) },
       { name: 'lapse', run: queues.unhurried((portions) => support.lapse(portions)) },
       { name: 'counter-offers', run: (portions) => notes.honour(portions) },

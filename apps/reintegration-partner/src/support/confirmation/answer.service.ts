@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { dayOf, messageOf, PartnerBarred, SupportDeclined } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { OtherEyes, Outbox } from '@safeguard/messaging';
+import { OtherEyes } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
@@ -22,6 +22,7 @@ import {
 } from '../support-request/support-messages.js';
 import { reaffirmed, validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
+import { SupportOutbox } from '../support-request/support-outbox.service.js';
 import { recordAnswer } from './answer-record.service.js';
 import { askedCase, caseOfRequest, neverAsked, refuseSuperseded, refuseUnseenDoubt } from './requested-case.service.js';
 import type { Asked } from './requested-case.service.js';
@@ -66,7 +67,7 @@ export class AnswerService {
     private readonly cases: SupportCaseService,
     private readonly catalogues: CatalogueService,
     private readonly hours: ArrivalTimeService,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
     private readonly eyes: OtherEyes,
     private readonly clock: Clock,
   ) {}
@@ -161,8 +162,9 @@ export class AnswerService {
   private async awaitCallBack(tx: Tx, caller: Caller, each: SupportCase, promise: ConfirmationRow, told: ToldDto): Promise<Reaffirmed> {
     const at = this.clock.now();
     const { confirmationId, validUntil } = promise;
+    const host = each.need.host === undefined ? undefined : each.authority;
     await markTold(tx, confirmationId, told, caller, at);
-    await this.outbox.add(tx, [attentionCleared(reaffirmKey(confirmationId), at), callBackAwaited(promise, each.need.country, at)]);
+    await this.outbox.add(tx, [attentionCleared(reaffirmKey(confirmationId), at), callBackAwaited(promise, each.need.country, at, host)]);
     await recordAnswer(tx, caller, 'support-request.reaffirm', each, { confirmations: [confirmationId], told }, at);
     return { supportRequestId: each.requestId, state: 'awaiting-call-back', validUntil: new Date(validUntil).toISOString() };
   }

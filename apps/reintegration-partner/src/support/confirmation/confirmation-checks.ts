@@ -1,6 +1,6 @@
 import type { ServiceCode } from '@safeguard/contracts';
+import { daysShown } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
-import { weeksAround } from '../../catalogue/calendar/days.js';
 import type { Left } from './reserve.js';
 
 /** A yes, or a part of one, as a partner gives it. */
@@ -80,7 +80,7 @@ export function confirmationRefusal(answer: Answer, context: AnswerContext): Ref
     };
   }
   if (answer.coversFrom > need.window.earliest || answer.coversTo < need.window.latest) {
-    const members = { plannedWeeks: weeksAround(need.window) };
+    const members = { plannedWeeks: daysShown(need, need.window) };
     return {
       slug: 'window-not-covered',
       status: 409,

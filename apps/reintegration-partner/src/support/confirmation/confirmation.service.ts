@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { addDays, dayOf, FAMILY_TRACING } from '@safeguard/contracts';
+import { addDays, dayOf, FAMILY_TRACING, HOST_AUTHORITY, LONGEST_HOST_DAYS } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { runWithCauses } from '@safeguard/messaging';
@@ -24,7 +24,7 @@ import type { ConfirmationWrite, ReservationWrite } from './accepted-answer.js';
 import { answerableOffer } from './answer-access.js';
 import type { ConfirmationDto, ConfirmationView } from './confirmation.dto.js';
 import { caseOfRequests, endPromiseLinks, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
-import { answering, answerOf, checkDays } from './on-behalf.service.js';
+import { answering, answerOf, checkDays, daysProblem, withinHostRequest } from './on-behalf.service.js';
 import type { CapacityOnRecord } from './reserve.js';
 import { takeAnswer } from './take-answer.js';
 import type { AnswerTerms, Desk } from './take-answer.js';
@@ -73,7 +73,7 @@ export class ConfirmationService {
    * `window-passed`, `request-closed`, `partner-not-eligible`, `conflict-of-interest` 409.
    */
   confirm(caller: Caller, requestId: string, dto: ConfirmationDto, channel = 'account'): Promise<ConfirmationView> {
-    checkDays(dto);
+    checkDays(dto, LONGEST_HOST_DAYS);
     answering(caller, dto.onBehalf);
     return this.batches.add({ caller, requestId: requestId.toLowerCase(), dto, channel, key: answerKey() });
   }
@@ -124,6 +124,8 @@ export class ConfirmationService {
     const offer = desk === undefined ? null : answerableOffer(desk.offers, answering(caller, dto.onBehalf));
     if (desk === undefined || offer === null)
       return { error: new NotYours('The support request was not found, or your organisation is not being asked for it.') };
+    const tooLong = desk.need.host === undefined ? daysProblem(dto) : undefined;
+    if (tooLong !== undefined) return { error: tooLong };
     if (desk.requestId !== requestId) {
       const asked = await this.cases.needOf(tx, requestId);
       if (asked === null || !isSameNeed(asked, desk.need)) {
@@ -170,10 +172,10 @@ export class ConfirmationService {
           ? ['not-vetted']
           : [...partnerObstacles(place, today, need.window?.latest), ...outgrown(place, need, dto.services)],
       capacities: there,
-      terms: (code) => this.catalogues.terms(code, need.heads),
+      terms: (code) => this.catalogues.termsFor(code, need),
       validity: () => validityOf(need.window ?? { earliest: today, latest: today }, at, this.catalogues.catalogue.confirmation),
     };
-    const answer = answerOf(dto);
+    const answer = withinHostRequest(answerOf(dto), need);
     const taken = takeAnswer(answer, offer, { ...desk, need }, terms);
     if ('slug' in taken) return { error: new Problem(taken.slug, taken.status, taken.detail, taken.members) };
     const write = confirmationOf(answer, { ...offer, siteId: place?.siteId ?? null }, desk, taken, {
@@ -227,10 +229,10 @@ export class ConfirmationService {
       accepted.flatMap((each) => each.reservations),
       at,
     );
-    const messages = accepted.map(({ write }) =>
+    const messages = accepted.map(({ write, desk }) =>
       write.state === 'standing'
         ? supportConfirmed({ ...write, version: 1, othersConditions: null, validUntil: new Date(write.validUntil) })
-        : callBackAwaited(write, write.country, at),
+        : callBackAwaited(write, write.country, at, desk.need.host === undefined ? undefined : HOST_AUTHORITY),
     );
     // Who promises to trace her family is no longer to stop that.
     const tracing = accepted.filter(({ write }) => write.services.includes(FAMILY_TRACING));

@@ -1,15 +1,33 @@
-import { daysBetween, LONGEST_COVER_DAYS } from '@safeguard/contracts';
+import { daysBetween, LONGEST_COVER_DAYS, LONGEST_HOST_DAYS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { FieldProblems, Problem } from '@safeguard/platform';
+import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import type { AnswerDetails } from './accepted-answer.js';
 import type { Answering } from './answer-access.js';
 import type { ConfirmationDto } from './confirmation.dto.js';
 
-export function checkDays({ coversFrom, coversTo }: { readonly coversFrom: string; readonly coversTo: string }): void {
+interface Days {
+  readonly coversFrom: string;
+  readonly coversTo: string;
+}
+
+export function daysProblem({ coversFrom, coversTo }: Days, most = LONGEST_COVER_DAYS): FieldProblems | undefined {
   const days = daysBetween(coversFrom, coversTo);
-  if (days >= 0 && days <= LONGEST_COVER_DAYS) return;
-  const detail = days < 0 ? 'must not be before coversFrom' : `must be at most ${LONGEST_COVER_DAYS} days after coversFrom`;
-  throw new FieldProblems([{ pointer: '#/coversTo', rule: 'covers-to', detail }]);
+  if (days >= 0 && days <= most) return undefined;
+  const longest = `must be at most ${LONGEST_COVER_DAYS} days after coversFrom, or ${LONGEST_HOST_DAYS} for a host request`;
+  return new FieldProblems([{ pointer: '#/coversTo', rule: 'covers-to', detail: days < 0 ? 'must not be before coversFrom' : longest }]);
+}
+
+export function checkDays(days: Days, most?: number): void {
+  const problem = daysProblem(days, most);
+  if (problem !== undefined) throw problem;
+}
+
+/** A host request reserves only the days that remain of it, and the conditions of a journey do not apply. */
+export function withinHostRequest(answer: AnswerDetails, { host, window }: SupportNeed): AnswerDetails {
+  if (host === undefined || window === null) return answer;
+  const isCovered = answer.coversFrom <= window.earliest && answer.coversTo >= window.latest;
+  return { ...answer, conditions: [], ...(isCovered ? { coversFrom: window.earliest, coversTo: window.latest } : {}) };
 }
 
 /** Whose answer it is: a liaison says for whom, nobody else may (docs/concepts/support.md). */

@@ -21,7 +21,7 @@ export async function followUnawaited(tx: Tx, caseRef: string, partnerId: string
   await tx.query(
     `INSERT INTO arrival (case_ref, authority, country, departed_at, outside, more_follow_ups, monitoring_declined, state)
      SELECT c.case_ref, c.authority, r.country, $3, false, false, false, 'called-off' FROM support_case c JOIN support_request r USING (support_request_id)
-      WHERE c.case_ref = $1 AND EXISTS (
+      WHERE c.case_ref = $1 AND r.host IS NULL AND EXISTS (
         SELECT FROM confirmation k WHERE k.case_ref = $1 AND k.partner_id = $2 AND k.covers_from <= ($3::timestamptz AT TIME ZONE 'UTC')::date)
      ON CONFLICT DO NOTHING`,
     [caseRef, partnerId, at],

@@ -1,4 +1,4 @@
-import { addWorkingDays } from '@safeguard/contracts';
+import { addHours, addWorkingDays } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { ServiceCatalogue } from '../../catalogue/service-catalogue.js';
 
@@ -12,3 +12,11 @@ export function answerTimes(at: Date, { timers }: Pick<ServiceCatalogue, 'timers
   const { remindWorkingDays, answerWorkingDays } = timers.answer;
   return { remindAt: addWorkingDays(at, remindWorkingDays, calendar), answerDueAt: addWorkingDays(at, answerWorkingDays, calendar) };
 }
+
+const URGENT_HOURS = { remind: 2, answer: 4 };
+
+/** For an urgent request in the host country, by the clock. */
+export const urgentAnswerTimes = (at: Date): AnswerTimes => ({
+  remindAt: addHours(at, URGENT_HOURS.remind),
+  answerDueAt: addHours(at, URGENT_HOURS.answer),
+});

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { SupportOutbox } from './support-outbox.service.js';
 import { noteTermsSent } from './amendment.queries.js';
 import { answerTimes } from './answer-times.js';
 import type { AnswerTimes } from './answer-times.js';
@@ -41,7 +41,7 @@ export class CaseEffectsService {
     private readonly catalogues: CatalogueService,
     private readonly directory: PartnerDirectory,
     private readonly arrivals: ArrivalService,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
     private readonly clock: Clock,
   ) {}
 

@@ -3,6 +3,7 @@ import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { ServiceCatalogue } from '../../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../../catalogue/need/support-need.js';
 import { batchEnd, isUrgent } from './amendment.js';
+import { urgentAnswerTimes } from './answer-times.js';
 import type { AnswerTimes } from './answer-times.js';
 import { needFromNow } from './remaining-need.js';
 import type { RequestPlan } from './plan-request.js';
@@ -153,8 +154,8 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     newNeeds(step, at, around, effects);
     leads(step, effects);
     const { country } = step.of.need;
-    // A provisional request names services that the person may not need.
-    if (step.plan.nobodyFor.length > 0 && country !== null && !step.of.provisional) {
+    // A provisional request names services that the person may not need. Of a host request, intake tells the counsellor.
+    if (step.plan.nobodyFor.length > 0 && country !== null && !step.of.provisional && step.of.need.host === undefined) {
       effects.nobody.push({ authority: step.of.authority, country, services: step.plan.nobodyFor });
     }
   }
@@ -222,7 +223,7 @@ function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effect
 
 function offers({ of, plan }: Step, at: Date, { answerTimesAt, catalogue }: Surroundings, effects: Effects): void {
   for (const partner of plan.asked) {
-    const { remindAt, answerDueAt } = answerTimesAt(partner.placeId);
+    const { remindAt, answerDueAt } = of.need.host?.urgent === true ? urgentAnswerTimes(at) : answerTimesAt(partner.placeId);
     effects.offers.push({
       caseRef: of.caseRef,
       requestId: of.requestId,

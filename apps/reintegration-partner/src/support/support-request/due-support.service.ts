@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
+import { SupportOutbox } from './support-outbox.service.js';
 import { awaitReaffirmation, dueConfirmationCases, dueConfirmations, endDue } from './confirmation-ending.queries.js';
 import type { DueConfirmation } from './confirmation-ending.queries.js';
 import { dueOfferCases, takeDueOffers } from './offer.queries.js';
@@ -19,7 +19,7 @@ export class DueSupportService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
     private readonly clock: Clock,
   ) {}
 

@@ -1,8 +1,7 @@
 import { dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { weeksAround } from '../../catalogue/calendar/days.js';
 import type { ArrivalHour } from '../arrival-time/arrival-time.js';
-import { hasLeftOutside } from '../../catalogue/need/support-need.js';
+import { daysShown, hasLeftOutside } from '../../catalogue/need/support-need.js';
 import type { NeededService, SupportNeed, Window } from '../../catalogue/need/support-need.js';
 import { changesSince } from './amendment.js';
 import type { Changes, Funding, Terms } from './amendment.js';
@@ -83,6 +82,7 @@ export interface PartnerView {
   readonly number: string;
   readonly provisional: boolean;
   readonly changes: Changes | null;
+  readonly host?: { readonly urgent: boolean };
   readonly version: number;
   readonly state: 'open' | 'silent' | 'confirmed';
   readonly offeredAt: string;
@@ -143,6 +143,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     number: numberOf(request.requestNumber),
     provisional: request.provisional,
     changes: request.hasLeft ? null : (since(request.sentTerms) ?? since(request.earlierTerms)),
+    ...(need.host === undefined ? {} : { host: need.host }),
     version: request.version,
     state: request.state,
     offeredAt: request.offeredAt,
@@ -151,7 +152,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     partnerName: request.partnerName,
     country: need.country,
     region: need.region,
-    plannedWeeks: window === null ? null : weeksAround(window),
+    plannedWeeks: window === null ? null : daysShown(need, window),
     ageBand: need.ageBand,
     ...([...asked, ...request.promised].some((code) => label(code).genderMatters) ? { gender: need.gender } : {}),
     languages: need.languages,

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { SupportOutbox } from './support-outbox.service.js';
 import { answerTimes } from './answer-times.js';
 import { holdersOf, markInDoubt, shortAfter } from './reaffirmation.queries.js';
 import type { Doubted } from './reaffirmation.queries.js';
@@ -22,7 +22,7 @@ export class ReaffirmationService {
     private readonly cases: SupportCaseService,
     private readonly catalogues: CatalogueService,
     private readonly directory: PartnerDirectory,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
   ) {}
 
   /** Before the places are taken off: afterwards a day that had too few looks like one that is just full. */

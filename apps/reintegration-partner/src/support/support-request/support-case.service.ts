@@ -1,16 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { lastingObstacles, promiseObstacles } from '../../matching/continued-eligibility.js';
 import { matchPartners } from '../../matching/match-partners.js';
-import { hasLeftOutside } from '../../catalogue/need/support-need.js';
+import { hasLeftOutside, hostNeedFrom } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { SupportOutbox } from './support-outbox.service.js';
 import { noteTermsSeen, noteTermsSent } from './amendment.queries.js';
 import type { OfferSettled, Plan, Step } from './case-effects.js';
 import { CaseEffectsService } from './case-effects.service.js';
@@ -52,7 +52,7 @@ export class SupportCaseService {
     private readonly directory: PartnerDirectory,
     private readonly arrivals: ArrivalService,
     private readonly effects: CaseEffectsService,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
   ) {}
 
   /** Take the time afterwards: of an alert and its end the later one counts, and whoever held the lock may have said either. */
@@ -84,13 +84,13 @@ export class SupportCaseService {
     // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
     const isWanting = supportLost || hasLeftOutside(now.need);
     const needed = (need: SupportNeed): SupportNeed => {
-      if (phase !== 'departed') return need;
+      if (phase !== 'departed') return hostNeedFrom(need, today);
       return isWanting ? this.neededNow({ ...now, need }, at) : soughtAbroad(need);
     };
     const need = needed(now.need);
     const before = { ...onRecord, need: onRecord.need === null ? null : needed(onRecord.need) };
     const { offersAtOnce: atOnce } = this.catalogues.catalogue.confirmation;
-    const termsOf = (code: ServiceCode) => this.catalogues.terms(code, need.heads);
+    const termsOf = (code: ServiceCode) => this.catalogues.termsFor(code, need);
     const find: FindPartners = (_, wanted, notAgain) =>
       matchPartners(need, wanted, this.directory.at(need.country), { today, atOnce, notAgain: new Set([...notAgain, ...barred]), termsOf });
     const plan = planRequest(
@@ -184,7 +184,7 @@ export class SupportCaseService {
   /** What a case needs of whoever says yes today. */
   neededNow({ need, phase, endedWell, arrivesBy }: Pick<SupportCase, 'need' | 'phase' | 'endedWell' | 'arrivesBy'>, at: Date): SupportNeed {
     const keptDaysOf = (code: ServiceCode): number => (endedWell === true && code === VISITS ? 0 : this.catalogues.entry(code).keptDays);
-    return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf, arrivesBy) : need;
+    return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf, arrivesBy) : hostNeedFrom(need, dayOf(at));
   }
 
   /** As it stands, without waiting for anybody; whole, also for a caller who may see the request and none of its promises. */

@@ -185,6 +185,7 @@ export function callBackAwaited(
   { confirmationId, reaffirmBy }: Pick<ConfirmationRow, 'confirmationId' | 'reaffirmBy'>,
   country: string | null,
   at: Date,
+  authority?: string,
 ): AttentionRaised {
   return attentionRaised(
     {
@@ -193,6 +194,7 @@ export function callBackAwaited(
       dedupeKey: callBackKey(confirmationId),
       // Whoever speaks for a partner learns the reference of a case with the promise that counts.
       caseRef: null,
+      authority,
       country,
       ...(reaffirmBy === null ? {} : { dueAt: new Date(reaffirmBy) }),
       audience: [{ role: 'partner-liaison' }],

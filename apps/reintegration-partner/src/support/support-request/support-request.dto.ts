@@ -110,6 +110,11 @@ class RequestChangesDto {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) removedServices!: ServiceCode[];
 }
 
+class HostTermsDto {
+  /** An answer is due within four hours. */
+  @ApiProperty() urgent!: boolean;
+}
+
 export class SentRequestDto {
   /** Of the current amendment. */
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
@@ -128,6 +133,8 @@ export class OfferedRequestDto {
   @ApiPropertyOptional({ nullable: true, type: RequestChangesDto }) changes?: RequestChangesDto | null;
   /** Authorities and monitors only: when partners are sent the provisional request or its waiting changes; null: nothing waits. */
   @ApiPropertyOptional({ format: 'date-time', nullable: true, type: String }) notifyAt?: string | null;
+  /** Present if the person is already in the country, and is not returning. `plannedWeeks` is then the exact period of service. */
+  @ApiPropertyOptional({ type: HostTermsDto }) host?: HostTermsDto;
   @ApiProperty() version!: number;
   @ApiProperty({ enum: ['open', 'silent', 'confirmed'] }) state!: string;
   @ApiProperty({ format: 'date-time' }) offeredAt!: string;

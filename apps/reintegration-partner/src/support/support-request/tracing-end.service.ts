@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { Facts } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { ADDED } from '../../catalogue/required-services.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { SupportOutbox } from './support-outbox.service.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { readCases } from './support-case.queries.js';
 import { answersIn, attentionRaised, supportConfirmed, tracingKey } from './support-messages.js';
@@ -28,7 +28,7 @@ const hasSucceeded = ({ services }: SupportNeed, { isChild, familyTraced, family
 export class TracingEndService {
   constructor(
     private readonly directory: PartnerDirectory,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
   ) {}
 
   /** The case as its new need finds it: the rest of a promise stands, and one of tracing alone is `needless`, for the caller to end. */

@@ -7,6 +7,7 @@ LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, public, pg_te
     JOIN public.support_case c USING (case_ref, support_request_id),
     unnest(r.nobody_for) AS s (code)
   WHERE r.nobody_for <> '{}'
+    AND r.host IS NULL
     AND (r.latest >= today OR (c.phase = 'departed' AND c.support_lost))
     AND c.phase NOT IN ('refused', 'withdrawn')
     AND (

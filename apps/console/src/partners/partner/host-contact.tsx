@@ -1,0 +1,39 @@
+import { Button, Stack, Text, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { KnownPerson } from '../../cases/oversight/known-person.js';
+import type { Known } from '../../cases/oversight/known-person.js';
+import { api } from '../../shared/api/client.js';
+import { Loaded } from '../../shared/ui/loading.js';
+
+interface Props {
+  readonly assistanceId: string;
+}
+
+function Contact({ assistanceId }: Props) {
+  const found = api.useQuery('get', '/api/assistance/{assistanceId}/contact', { params: { path: { assistanceId } } }, { gcTime: 0 });
+  return <Loaded query={found}>{({ person }) => <KnownPerson known={person as Known} />}</Loaded>;
+}
+
+/** Name and contact of a person assisted in the host country. They are fetched on request, because each access is logged. */
+export default function HostContact({ assistanceId }: Props) {
+  const { t } = useTranslation('answer');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <section aria-labelledby="host-contact">
+      <Title order={2} size="h4" id="host-contact" mb="xs">
+        {t('host.contact')}
+      </Title>
+      <Stack>
+        <Text size="sm">{t('host.contact-explained')}</Text>
+        {isOpen ? (
+          <Contact assistanceId={assistanceId} />
+        ) : (
+          <Button w="fit-content" variant="default" onClick={() => setOpen(true)}>
+            {t('host.contact-open')}
+          </Button>
+        )}
+      </Stack>
+    </section>
+  );
+}

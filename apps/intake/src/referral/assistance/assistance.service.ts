@@ -1,0 +1,158 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import {
+  ALERTS,
+  AttentionRaised,
+  daysBetween,
+  HOST_AUTHORITY,
+  HostSupportEnded,
+  HostSupportRequested,
+  LONGEST_HOST_DAYS,
+  messageOf,
+  ReturnErased,
+} from '@safeguard/contracts';
+import type { FieldProblem, HostSupportChanged } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { NAMES_AND_CONTACT, partsOf } from '../../person/identity/identity.js';
+import { hasConsent, personOf } from '../file/person.js';
+import { recordsOf } from '../file/referral-file.js';
+import type { ReferralFile } from '../file/referral-file.js';
+import { ReferralFiles } from '../file/referral-files.service.js';
+import type { ReferralAnswer } from '../file/referral-files.service.js';
+import type { ReferralChange } from '../file/referral-store.service.js';
+import { dayIn } from '../mechanism/duration.js';
+import { problemIf } from '../record/record-times.js';
+import { refuseFields } from '../record/refuse-fields.service.js';
+import { StoredRecord } from '../referral-record.entity.js';
+import { assistanceOf, proposalFor, reportOn } from './assistance.js';
+import type { AssistanceListView, AssistanceRequestDto, AssistedPersonView } from './assistance.dto.js';
+
+const AGE_BANDS = { adult: 'adult', child: 'child', 'in-doubt': 'unknown' } as const;
+
+const notFound = (): Problem => new NotYours('There is no such request for assistance, or you have no access to it.');
+
+function requestProblems({ from, until, region, excludedPlaces = [] }: AssistanceRequestDto, file: ReferralFile, now: Date): FieldProblem[] {
+  const { state, timeZone } = file.mechanism.description;
+  const isAbroad = (code: string): boolean => !code.startsWith(`${state}-`);
+  return [
+    ...problemIf(from < dayIn(now, timeZone), 'from', 'not-in-past', 'must be today or a later day'),
+    ...problemIf(until < from, 'until', 'too-early', 'must not be before the first day'),
+    ...problemIf(
+      daysBetween(from, until) > LONGEST_HOST_DAYS,
+      'until',
+      'too-long',
+      `must be at most ${String(LONGEST_HOST_DAYS)} days after the first day; request later days separately`,
+    ),
+    ...problemIf(region !== undefined && isAbroad(region), 'region', 'host-region', `must be a region of ${state}`),
+    ...problemIf(excludedPlaces.some(isAbroad), 'excludedPlaces', 'host-region', `must be regions of ${state}`),
+  ];
+}
+
+/** Assistance in the host country. The partner service matches the requests; it learns neither a name nor the referral. */
+@Injectable()
+export class ReferralAssistance implements OnModuleInit {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly files: ReferralFiles,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  onModuleInit(): void {
+    this.files.listen({ changed: (tx, change) => this.tellOfWithdrawal(tx, change), erasing: (tx, file) => this.erase(tx, file) });
+  }
+
+  list(caller: Caller, referralId: string): Promise<AssistanceListView> {
+    return this.files.read(caller, referralId, 'referral.read', ({ file, now, roles }) => ({
+      items: roles.every((role) => role === 'monitor') ? [] : assistanceOf(file, now).toReversed(),
+      country: file.mechanism.description.state,
+      sharesContact: hasConsent(file, 'CN-02'),
+      proposal: roles.includes('counsellor') ? proposalFor(file, now) : null,
+    }));
+  }
+
+  request(caller: Caller, referralId: string, dto: AssistanceRequestDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.assist', async ({ tx, file, now, add }) => {
+      refuseFields(requestProblems(dto, file, now));
+      const { from, until, services = [...proposalFor(file, now).services], urgent = false, region = null, children = 0 } = dto;
+      const terms = { from, until, services, urgent, region, children, excludedPlaces: dto.excludedPlaces ?? [] };
+      const { ageGroup, gender, language } = personOf(file);
+      const person = { ageBand: AGE_BANDS[ageGroup], gender: gender ?? 'unknown', languages: language === null ? [] : [language] };
+      const about = { caseRef: add('assistance', terms), country: file.mechanism.description.state };
+      await this.outbox.add(tx, [messageOf(HostSupportRequested, { ...about, ...terms, ...person })]);
+    });
+  }
+
+  /** Ending a request again changes nothing. */
+  end(caller: Caller, referralId: string, assistanceId: string, reasons: string): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.assist', async ({ tx, file, now, add }) => {
+      const request = assistanceOf(file, now).find((each) => each.assistanceId === assistanceId);
+      if (request === undefined) throw notFound();
+      if (request.state === 'ended') return;
+      add('assistance-end', { assistanceId }, { reasons });
+      await this.outbox.add(tx, [messageOf(HostSupportEnded, { caseRef: assistanceId })]);
+    });
+  }
+
+  /** As the system. A report on an erased referral is dropped. */
+  async record(tx: Tx, { caseRef, ...report }: HostSupportChanged): Promise<void> {
+    const assistanceId = caseRef.toLowerCase();
+    const referralId = await referralOf(tx, assistanceId);
+    if (referralId === undefined) return;
+    await this.files.actIn(tx, SYSTEM, referralId, 'referral.assist', ({ file, add }) => {
+      if (report.version > (reportOn(file, assistanceId)?.facts.version ?? 0)) add('assistance-state', { assistanceId, ...report });
+    });
+  }
+
+  /** For a partner whose confirmation is valid. `not-found` 404, `consent-missing` 409. */
+  contact(caller: Caller, assistanceId: string): Promise<AssistedPersonView> {
+    return this.transactions.run(caller, async (tx) => {
+      const referralId = await asSystem(tx, () => referralOf(tx, assistanceId));
+      const [file] = referralId === undefined ? [] : await this.files.load(tx, [referralId]);
+      const now = this.clock.now();
+      const request = file === undefined ? undefined : assistanceOf(file, now).find((each) => each.assistanceId === assistanceId);
+      if (file === undefined || request?.providers.some(({ organisation }) => organisation === caller.organisation) !== true) throw notFound();
+      if (!hasConsent(file, 'CN-02'))
+        throw new Problem('consent-missing', 409, 'The person has not agreed to share their name and contact. Their counsellor can record consent.');
+      const [identity = {}] = await this.files.identitiesOf(file);
+      await recordAudit(tx, { action: 'referral.read-contact', caller, subject: file.referralId, detail: { purpose: 'support' } }, now);
+      return { person: partsOf(identity, NAMES_AND_CONTACT) };
+    });
+  }
+
+  /** AL-15 to the partners that could read the name until this change. */
+  private async tellOfWithdrawal(tx: Tx, { file, added, now }: ReferralChange): Promise<void> {
+    const before = { records: file.records.filter((record) => !added.includes(record)) };
+    if (!hasConsent(before, 'CN-02') || hasConsent(file, 'CN-02')) return;
+    const alerts = assistanceOf(file, now)
+      .filter(({ providers }) => providers.length > 0)
+      .map(({ assistanceId, providers }) =>
+        messageOf(AttentionRaised, {
+          ...{ code: 'AL-15', severity: ALERTS['AL-15'].severity, dedupeKey: `AL-15:CN-02:${assistanceId}`, reasons: ['CN-02'] },
+          ...{ caseRef: assistanceId, authority: HOST_AUTHORITY, country: null, dueAt: null, at: now.toISOString() },
+          audience: [...new Set(providers.map(({ organisation }) => organisation))].map((organisation) => ({
+            role: 'partner-coordinator',
+            organisation,
+          })),
+        }),
+      );
+    await this.outbox.add(tx, alerts);
+  }
+
+  /** The other services delete each request and release its places. */
+  private async erase(tx: Tx, file: ReferralFile): Promise<void> {
+    const at = this.clock.now().toISOString();
+    await this.outbox.add(
+      tx,
+      recordsOf(file, 'assistance').map(({ recordId }) => messageOf(ReturnErased, { caseRef: recordId, left: 'nothing', at })),
+    );
+  }
+}
+
+async function referralOf(tx: Tx, recordId: string): Promise<string | undefined> {
+  return (await tx.getRepository(StoredRecord).findOneBy({ recordId, kind: 'assistance' }))?.referralId;
+}

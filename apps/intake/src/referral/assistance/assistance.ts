@@ -1,0 +1,69 @@
+import { addDays, defaultHostServices } from '@safeguard/contracts';
+import type { HostProvider, ServiceCode } from '@safeguard/contracts';
+import { countsAsChild, personOf } from '../file/person.js';
+import { recordsOf } from '../file/referral-file.js';
+import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
+import type { AlertCondition, ReferralRule } from '../file/referral-rule.js';
+import { afterDay, dayIn } from '../mechanism/duration.js';
+import type { FactsOf } from '../record/record-kinds.js';
+
+/** The first that applies. `no-partner`: at least one service has nobody left to ask. */
+export const ASSISTANCE_STATES = ['ended', 'confirmed', 'no-partner', 'partly-confirmed', 'requested'] as const;
+
+const USUAL_DAYS = 30;
+
+export interface Assistance extends FactsOf<'assistance'> {
+  readonly assistanceId: string;
+  readonly requestedAt: Date;
+  readonly state: (typeof ASSISTANCE_STATES)[number];
+  /** null until the partner service has answered. */
+  readonly number: string | null;
+  /** Empty once the request has ended. */
+  readonly providers: readonly HostProvider[];
+  readonly nobodyFor: readonly ServiceCode[];
+  readonly lost: boolean;
+}
+
+export const reportOn = (file: ReferralFile, assistanceId: string): ReferralRecord<'assistance-state'> | undefined =>
+  recordsOf(file, 'assistance-state').findLast(({ facts }) => facts.assistanceId === assistanceId);
+
+function stateOf(services: readonly ServiceCode[], providers: readonly HostProvider[], nobodyFor: readonly ServiceCode[]): Assistance['state'] {
+  if (services.every((code) => providers.some((provider) => provider.services.includes(code)))) return 'confirmed';
+  if (nobodyFor.length > 0) return 'no-partner';
+  return providers.length > 0 ? 'partly-confirmed' : 'requested';
+}
+
+/** The requests of a file, oldest first. */
+export function assistanceOf(file: ReferralFile, now: Date): Assistance[] {
+  const today = dayIn(now, file.mechanism.calendar.timeZone);
+  return recordsOf(file, 'assistance').map(({ recordId: assistanceId, facts, recordedAt }) => {
+    const report = reportOn(file, assistanceId)?.facts;
+    const head = { ...facts, assistanceId, requestedAt: recordedAt, number: report?.number ?? null };
+    const wasEnded = recordsOf(file, 'assistance-end').some((end) => end.facts.assistanceId === assistanceId);
+    if (wasEnded || report?.ended === true || facts.until < today) return { ...head, state: 'ended', providers: [], nobodyFor: [], lost: false };
+    const { providers = [], nobodyFor = [], lost = false } = report ?? {};
+    return { ...head, state: stateOf(facts.services, providers, nobodyFor), providers, nobodyFor, lost };
+  });
+}
+
+/** What a new request proposes. It follows on from the latest running request, if there is one. */
+export function proposalFor(file: ReferralFile, now: Date): Pick<Assistance, 'from' | 'until' | 'services' | 'urgent'> {
+  const { ageGroup, urgency } = personOf(file);
+  const running = assistanceOf(file, now).findLast(({ state }) => state !== 'ended');
+  const from = running === undefined ? dayIn(now, file.mechanism.calendar.timeZone) : addDays(running.until, 1);
+  return {
+    from,
+    until: addDays(from, USUAL_DAYS - 1),
+    services: running?.services ?? defaultHostServices(countsAsChild(ageGroup)),
+    urgent: running === undefined && (urgency ?? []).some((each) => ['danger', 'no-bed-tonight', 'medical'].includes(each)),
+  };
+}
+
+/** AL-56 while a running request lacks a partner, or has lost one. */
+export const assistanceRule: ReferralRule = (file, now) => ({
+  alerts: assistanceOf(file, now).flatMap(({ assistanceId, requestedAt, until, nobodyFor, lost }): AlertCondition[] => {
+    const causes = [...(nobodyFor.length > 0 ? ['assistance-unserved'] : []), ...(lost ? ['assistance-lost'] : [])];
+    const during = { from: requestedAt, until: afterDay(until, file.mechanism.calendar.timeZone) };
+    return causes.map((cause) => ({ code: 'AL-56', subject: `${cause}.${assistanceId}`, reasons: [cause], ...during }));
+  }),
+});

@@ -1,0 +1,37 @@
+import { Controller, Get } from '@nestjs/common';
+import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Mechanisms } from '../mechanism/mechanisms.service.js';
+import { ReferralStatisticsView, SelfAssessmentListView } from './referral-statistics.dto.js';
+import { ReferralStatistics } from './referral-statistics.service.js';
+import { assess } from './self-assessment.js';
+
+@ApiTags('statistics')
+@Controller('api/referral-statistics')
+export class ReferralStatisticsController {
+  constructor(
+    private readonly statistics: ReferralStatistics,
+    private readonly mechanisms: Mechanisms,
+  ) {}
+
+  /** Tables M-19 to M-24 for each mechanism and completed period. Small numbers are suppressed. */
+  @Get()
+  @Allows('referral.statistics')
+  @ApiOkResponse({ type: ReferralStatisticsView })
+  async list(@CurrentCaller() caller: Caller): Promise<ReferralStatisticsView> {
+    return { items: await this.statistics.list(caller) };
+  }
+
+  /** Answers twenty questions about each mechanism from its description. */
+  @Get('self-assessment')
+  @Allows('referral.statistics')
+  @ApiOkResponse({ type: SelfAssessmentListView })
+  selfAssessment(): SelfAssessmentListView {
+    const items = this.mechanisms.all.map(({ id, title, description }) => ({
+      ...{ mechanism: id, title },
+      ...{ questions: assess(description), sources: description.sources ?? [] },
+    }));
+    return { items };
+  }
+}

@@ -1,0 +1,35 @@
+import type { Mechanism } from '../mechanism/mechanism.js';
+import { assess } from './self-assessment.js';
+
+const MECHANISM: Mechanism = {
+  ...{ state: 'GB', timeZone: 'Europe/London', keeper: 'police', bodies: { police: { kind: 'police' } }, referrers: ['police'] },
+  steps: [
+    { id: 'statement', by: ['police'], after: 'referral', needsCooperation: true },
+    { id: 'final', by: ['police'], after: 'statement', gives: 'confirmed' },
+  ],
+  reflection: { from: 'referral', minimum: '30d' },
+  checklist: {
+    1: { answer: 'yes', source: 'A leaflet' },
+    13: { answer: 'partly', source: 'Legal Aid Act, section 4' },
+    16: { answer: 'no', source: 'Evaluation report' },
+  },
+  unverified: ['checklist.13'],
+};
+
+const [ngos, deadline, cooperation, ...rest] = assess(MECHANISM);
+
+test('the description takes precedence over the checklist', () => {
+  expect(ngos).toMatchObject({ answer: 'no', computedFrom: 'referrers', source: null });
+  expect(deadline).toMatchObject({ answer: 'no', computedFrom: 'steps.final.within' });
+});
+
+test('co-operation that an earlier step needs counts against the confirmation', () => {
+  expect(cooperation.answer).toBe('no');
+});
+
+test('the checklist answers where the description is silent', () => {
+  expect(rest.filter(({ answer }) => answer !== 'unknown')).toEqual([
+    { question: 13, pillar: 'justice', answer: 'partly', computedFrom: null, unverified: true, source: 'Legal Aid Act, section 4' },
+    { question: 16, pillar: 'justice', answer: 'no', computedFrom: null, unverified: false, source: 'Evaluation report' },
+  ]);
+});

@@ -1,0 +1,82 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { addDaysTo } from '@safeguard/contracts';
+import { Clock, Problem } from '@safeguard/platform';
+import { IntakeConfig } from '../../intake.config.js';
+import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
+import type { BoundMechanism } from '../mechanism/mechanism.js';
+import { Mechanisms } from '../mechanism/mechanisms.service.js';
+import { open, RefusedEnvelope, seal } from './envelope.js';
+import type { Envelope, Fault, Message, Opened } from './envelope.js';
+import { keysFrom } from './package-keys.js';
+import type { OwnKeys } from './package-keys.js';
+import { PACKAGE_DAYS } from './packages.js';
+import type { Recipient } from './recipient.js';
+import { loadRecipients } from './recipients.loader.js';
+
+export type FocalPoint = OwnKeys & { readonly mechanism: BoundMechanism };
+
+const REFUSALS: Readonly<Record<Fault, readonly [slug: string, detail: string]>> = {
+  unreadable: ['package-unreadable', 'This is not a referral package. Use the JSON file exactly as the sender exported it.'],
+  tampered: ['package-tampered', 'The package was changed or damaged after it was signed. Ask the sender to send it again.'],
+  misaddressed: ['package-misaddressed', 'The package is addressed to another recipient. Ask the sender to check your public keys.'],
+  'unknown-sender': ['package-sender-unknown', 'The sender is not registered here. Ask your operator to add its keys to recipients.yaml.'],
+  expired: ['package-expired', 'The package has expired. Ask the sender for a new one.'],
+};
+
+export const refusalFor = (fault: Fault): Problem => new Problem(REFUSALS[fault][0], 422, REFUSALS[fault][1]);
+
+/** This installation's keys, one pair for each mechanism, and the registered foreign focal points. */
+@Injectable()
+export class FocalPoints implements OnModuleInit {
+  constructor(
+    private readonly config: IntakeConfig,
+    private readonly mechanisms: Mechanisms,
+    private readonly vault: IdentityVault,
+    private readonly clock: Clock,
+  ) {}
+
+  /** A faulty registry stops the start. */
+  async onModuleInit(): Promise<void> {
+    await this.recipients();
+  }
+
+  /** Read at each use, so that adding or removing a recipient needs no restart. */
+  recipients(): Promise<readonly Recipient[]> {
+    return loadRecipients(this.config.INTAKE_REFERRAL_FOLDER);
+  }
+
+  /** `recipient-unknown` 409. */
+  async recipient(id: string): Promise<Recipient> {
+    const found = (await this.recipients()).find((each) => each.id === id);
+    if (found !== undefined) return found;
+    throw new Problem('recipient-unknown', 409, 'This recipient is not registered. Ask your operator to add it to recipients.yaml.');
+  }
+
+  /** Of one keeper, or of all. */
+  own(keeper?: string): FocalPoint[] {
+    const kept = this.mechanisms.all.filter((mechanism) => keeper === undefined || mechanism.keeper === keeper);
+    return kept.map((mechanism) => ({ ...this.keysOf(mechanism.id), mechanism }));
+  }
+
+  /** An answer or revocation is valid for as long as a package, from now. */
+  seal(mechanism: string, to: Recipient, message: Pick<Message, 'packageId' | 'body'> & Partial<Message>): Promise<Envelope> {
+    const now = this.clock.now();
+    return seal({ issuedAt: now, expiresAt: addDaysTo(now, PACKAGE_DAYS), ...message }, this.keysOf(mechanism), to);
+  }
+
+  /** Refuses with 422. */
+  async open(envelope: unknown, keeper?: string): Promise<Opened<FocalPoint, Recipient>> {
+    try {
+      return await open(envelope, this.own(keeper), await this.recipients(), this.clock.now());
+    } catch (error) {
+      throw error instanceof RefusedEnvelope ? refusalFor(error.fault) : error;
+    }
+  }
+
+  /** Derived from the key store's root secret, so that its backup restores them and no further secret has to be kept. */
+  private keysOf(mechanism: string): OwnKeys {
+    const digestOf = this.vault.keyedDigests('package keys');
+    return keysFrom((use) => Buffer.from(digestOf(`${use}:${mechanism}`), 'hex'));
+  }
+}

@@ -1,0 +1,110 @@
+import { standardExploitationTypes } from '@safeguard/contracts';
+import type { AgeGroup, ClaimRoute, ClaimState, PackagePart, ReferralExploitationType, ServiceCode, Urgency } from '@safeguard/contracts';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { assistanceOf } from '../assistance/assistance.js';
+import { personOf } from '../file/person.js';
+import type { ReferralFile } from '../file/referral-file.js';
+import type { ReferralFormDto } from '../form/referral-form.dto.js';
+import { identificationOf } from '../identification/identification.js';
+import { claimsOf } from '../justice/claims.js';
+
+/* Fields with a prefix, and their values, are those of the Human Trafficking Case Data Standard 2.0. */
+export const STANDARD_GENDERS = {
+  feminine: 'Feminine',
+  masculine: 'Masculine',
+  'trans-feminine': 'TransgenderFeminine',
+  'trans-masculine': 'TransgenderMasculine',
+  'non-conforming': 'NonConforming',
+} as const;
+export const STANDARD_STATUSES = {
+  referred: 'PossibleVictimOfTrafficking',
+  'reasonable-grounds': 'PossibleVictimOfTrafficking',
+  confirmed: 'ActualVictimOfTrafficking',
+  refused: 'NotAVictimOfTrafficking',
+} as const;
+
+type Gender = keyof typeof STANDARD_GENDERS;
+type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
+
+/** What a recipient reads. Other installations parse it, so add fields and never rename one. */
+export interface PackageContent {
+  readonly con_Consent: true;
+  readonly ageGroup: AgeGroup;
+  readonly identity?: Optional<{
+    prs_FirstName: string;
+    prs_SecondName: string;
+    fullName: string;
+    prs_Birthdate: string;
+    prs_Gender: (typeof STANDARD_GENDERS)[Gender];
+    prs_Citizenship: readonly string[];
+    prs_MobilePhone: string;
+    prs_Email: string;
+    safeContact: string;
+  }>;
+  readonly status?: Optional<{
+    vic_TraffickingStatus: (typeof STANDARD_STATUSES)[keyof typeof STANDARD_STATUSES];
+    vic_TypeOfExploitation: readonly ReferralExploitationType[];
+  }>;
+  readonly needs?: Optional<{
+    prs_PrimaryLanguage: string;
+    interpreterNeeded: boolean;
+    dependants: number;
+    urgency: readonly Urgency[];
+    services: readonly ServiceCode[];
+  }>;
+  readonly claims?: readonly ({ readonly route: ClaimRoute; readonly country: string; readonly state: ClaimState; readonly currency: string } & Optional<{
+    limitationDate: string;
+    amountClaimed: number;
+    amountAwarded: number;
+    amountPaid: number;
+  }>)[];
+}
+
+/** Without what is unknown, as JSON would carry it. */
+const compact = <T>(value: T): T => JSON.parse(JSON.stringify(value, (_, each: unknown) => each ?? undefined)) as T;
+
+/** The address stays here: it is where the person is sheltered now. */
+export function contentOf(file: ReferralFile, { names, birthDate, contact }: Identity, parts: readonly PackagePart[], now: Date): PackageContent {
+  const { ageGroup, gender, nationalities, exploitationTypes, language, interpreterNeeded, dependants, urgency } = personOf(file);
+  const name = names?.find(({ kind = 'official' }) => kind === 'official') ?? names?.[0];
+  const all = {
+    identity: {
+      ...{ prs_FirstName: name?.given, prs_SecondName: name?.family, fullName: name?.full, prs_Birthdate: birthDate },
+      ...{ prs_Gender: gender === null ? undefined : STANDARD_GENDERS[gender], prs_Citizenship: nationalities },
+      ...{ prs_MobilePhone: contact?.phones?.[0], prs_Email: contact?.emails?.[0], safeContact: contact?.safeWay },
+    },
+    status: {
+      vic_TraffickingStatus: STANDARD_STATUSES[identificationOf(file, now).status],
+      vic_TypeOfExploitation: standardExploitationTypes(exploitationTypes),
+    },
+    needs: {
+      ...{ prs_PrimaryLanguage: language, interpreterNeeded, dependants },
+      // Detention and removal concern the sending country only.
+      urgency: urgency?.filter((each) => each === 'danger' || each === 'medical'),
+      services: [...new Set(assistanceOf(file, now).flatMap(({ services }) => services))],
+    },
+    claims: claimsOf(file).map(({ route, country, state, currency, limitationDate, amountClaimed, amountAwarded, amountPaid }) => ({
+      ...{ route, country, state, currency },
+      ...{ limitationDate, amountClaimed, amountAwarded, amountPaid },
+    })),
+  };
+  return compact({ con_Consent: true, ageGroup, ...Object.fromEntries(parts.map((part) => [part, all[part]])) });
+}
+
+const listOf = <T>(value: T | undefined): T[] | undefined => (value === undefined ? undefined : [value]);
+const unlessEmpty = <T extends object>(fields: T): T | undefined => (Object.keys(compact(fields)).length === 0 ? undefined : fields);
+
+/** The referral that an accepted package opens. The foreign status is not part of it. */
+export function formOf({ ageGroup, identity = {}, status, needs }: PackageContent, mechanism: string, now: Date): ReferralFormDto {
+  const names = listOf(unlessEmpty({ given: identity.prs_FirstName, family: identity.prs_SecondName, full: identity.fullName }));
+  const contact = unlessEmpty({ phones: listOf(identity.prs_MobilePhone), emails: listOf(identity.prs_Email), safeWay: identity.safeContact });
+  return compact({
+    ...{ mechanism, ageGroup, encounteredAt: now.toISOString(), consent: 'given' },
+    identity: unlessEmpty({ names, birthDate: identity.prs_Birthdate, contact }),
+    gender: (Object.keys(STANDARD_GENDERS) as Gender[]).find((gender) => STANDARD_GENDERS[gender] === identity.prs_Gender),
+    nationalities: identity.prs_Citizenship?.slice(),
+    exploitationTypes: status?.vic_TypeOfExploitation?.slice(),
+    ...{ language: needs?.prs_PrimaryLanguage, interpreterNeeded: needs?.interpreterNeeded },
+    ...{ dependants: needs?.dependants, urgency: needs?.urgency?.slice() },
+  }) as ReferralFormDto;
+}

@@ -1,0 +1,67 @@
+import { Body, Controller, Get, Param } from '@nestjs/common';
+import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import type { ReferralAnswer } from '../file/referral-files.service.js';
+import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
+import { OutgoingPackages } from './outgoing-packages.service.js';
+import { PackageConsentDto, PackageDeliveryDto, PackageDeliveryView, PackageDto, PackageListView, PackageOutcomeDto } from './package.dto.js';
+
+@ApiTags('referrals')
+@Controller('api/referrals/:referralId')
+export class PackageController {
+  constructor(private readonly packages: OutgoingPackages) {}
+
+  /** Lists the packages sent abroad, the registered recipients and the package that opened the file. */
+  @Get('packages')
+  @Allows('referral.read')
+  @ApiOkResponse({ type: PackageListView })
+  @ApiProblems('not-found', 'identity-unreadable')
+  list(@CurrentCaller() caller: Caller, @ReferralId() referralId: string): Promise<PackageListView> {
+    return this.packages.list(caller, referralId);
+  }
+
+  @ReferralAction('package-consents', 'referral.consent-to-send', {
+    summary: 'Records consent to a foreign recipient (CN-10) with the parts that the person chose',
+    problems: ['recipient-unknown'],
+  })
+  consent(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: PackageConsentDto): Promise<ReferralAnswer> {
+    return this.packages.consent(caller, referralId, dto);
+  }
+
+  @ReferralAction('packages', 'referral.send', {
+    summary: 'Creates a package. The `recordId` of the answer is its number',
+    problems: ['recipient-unknown', 'sending-barred', 'package-state'],
+  })
+  create(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: PackageDto): Promise<ReferralAnswer> {
+    return this.packages.create(caller, referralId, dto);
+  }
+
+  @ReferralAction('packages/:packageId/deliveries', 'referral.send', {
+    summary: 'Signs, encrypts and delivers a package, or its revocation',
+    problems: ['recipient-unknown', 'sending-barred', 'package-state', 'package-not-delivered'],
+    answer: PackageDeliveryView,
+  })
+  deliver(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Param('packageId', UuidPipe) packageId: string,
+    @Body() { channel }: PackageDeliveryDto,
+  ): Promise<ReferralAnswer> {
+    return this.packages.deliver(caller, referralId, packageId, channel);
+  }
+
+  @ReferralAction('packages/:packageId/outcome', 'referral.send', {
+    summary: 'Revokes a package, or records an answer that came another way',
+    problems: ['package-state'],
+  })
+  recordOutcome(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Param('packageId', UuidPipe) packageId: string,
+    @Body() dto: PackageOutcomeDto,
+  ): Promise<ReferralAnswer> {
+    return this.packages.recordOutcome(caller, referralId, packageId, dto);
+  }
+}

@@ -1,0 +1,87 @@
+import { Type } from 'class-transformer';
+import {
+  ArrayMaxSize,
+  ArrayNotEmpty,
+  ArrayUnique,
+  IsArray,
+  IsBoolean,
+  IsIn,
+  IsInt,
+  IsOptional,
+  IsString,
+  IsUUID,
+  Length,
+  Matches,
+  Max,
+  Min,
+  ValidateNested,
+} from 'class-validator';
+import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
+import { FACTS } from './vocabulary/facts.js';
+import { HOST_SERVICES } from './vocabulary/host-services.js';
+import type { ServiceCode } from './vocabulary/services.js';
+
+/**
+ * Stands in for the authority of a host request. No organisation can have this id, so no officer passes a check or a
+ * row-level policy for such a request, and its alerts never escalate to one.
+ */
+export const HOST_AUTHORITY = '(host)';
+
+abstract class AboutHostSupport {
+  /** Random, and used for this request only: it names neither a referral nor a return. */
+  @IsUUID() caseRef!: string;
+  static subjectOf(message: AboutHostSupport): string {
+    return message.caseRef;
+  }
+}
+
+/** A referred person needs services in the host country (docs/concepts/assistance.md). A request is never amended. */
+export class HostSupportRequested extends AboutHostSupport {
+  static readonly type: string = 'assistance.requested';
+  static readonly version: number = 1;
+  @IsCountryCode() country!: string;
+  @IsOptional() @IsRegionCode() region!: string | null;
+  /** First and last day of the services. */
+  @IsDay() from!: string;
+  @IsDay() until!: string;
+  @IsArray() @ArrayNotEmpty() @ArrayUnique() @IsIn(HOST_SERVICES, { each: true }) services!: ServiceCode[];
+  /** Partners have hours to answer, instead of working days. */
+  @IsBoolean() urgent!: boolean;
+  /** `unknown`: the age is in doubt, and the person is matched as a child. */
+  @IsIn(['adult', 'child', 'unknown']) ageBand!: 'adult' | 'child' | 'unknown';
+  @IsIn([...FACTS.gender.values, 'unknown']) gender!: string;
+  @IsArray() @ArrayMaxSize(20) @IsString({ each: true }) @Length(2, 35, { each: true }) languages!: string[];
+  /** The person's children who need the services too. */
+  @IsInt() @Min(0) @Max(20) children!: number;
+  /** Regions in which the person must not be received. */
+  @IsArray() @ArrayMaxSize(200) @IsString({ each: true }) excludedPlaces!: string[];
+}
+
+/** The request ends before its last day: offers are withdrawn and reserved places released. */
+export class HostSupportEnded extends AboutHostSupport {
+  static readonly type: string = 'assistance.ended';
+  static readonly version: number = 1;
+}
+
+export class HostProvider {
+  @IsUUID() partnerId!: string;
+  @IsString() @Length(1, 64) organisation!: string;
+  @IsString() @Length(1, 500) name!: string;
+  @IsArray() @ArrayUnique() @IsIn(HOST_SERVICES, { each: true }) services!: ServiceCode[];
+}
+
+/** The whole state of a host request. It replaces the other `support.*` messages, which only ever concern returns. */
+export class HostSupportChanged extends AboutHostSupport {
+  static readonly type: string = 'support.host-changed';
+  static readonly version: number = 1;
+  /** The highest wins. */
+  @IsInt() @Min(1) version!: number;
+  @Matches(/^SR-\d{6,19}$/) number!: string;
+  /** One entry for each valid confirmation. */
+  @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => HostProvider) providers!: HostProvider[];
+  /** Services for which no suitable partner is left to ask. */
+  @IsArray() @ArrayUnique() @IsIn(HOST_SERVICES, { each: true }) nobodyFor!: ServiceCode[];
+  /** A confirmation was withdrawn or lapsed, and has not been replaced. */
+  @IsBoolean() lost!: boolean;
+  @IsBoolean() ended!: boolean;
+}
