@@ -1,4 +1,6 @@
 import { localTime, referralNumberOf } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
+import { packageFromBridge } from '../../apps/intake/test/foreign-focal-point.js';
 import { baselineCase, dayFrom, registered } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import type { Asker, Things } from './thing.js';
@@ -10,6 +12,35 @@ const [LAWYER, COUNSELLOR, REFERRER] = [asker('representative'), asker('counsell
 const KEEPER = { ...asker('identifier', 'authority-north'), sub: 'keeping.identifier' };
 
 type Post = (path: string, body: object, by: Asker) => Promise<Record<string, string>>;
+
+/** Assistance that a partner has confirmed, a package that was sent, and one that was received. */
+async function sharedThings(mesh: Mesh, post: Post, referralId: string, today: string): Promise<Things> {
+  const add = async (path: string, body: object, by: Asker): Promise<string> =>
+    (await post(`/api/referrals/${referralId}/${path}`, body, by))['recordId'] ?? '';
+  const idOf = (service: 'intake' | 'reintegration-partner', sql: string, values: string[] = []): Promise<string> =>
+    until(async () => (await mesh.rows<{ id: string }>(service, sql, values))[0]?.id, 60_000, sql);
+
+  const days = { from: today, until: dayFrom(mesh, 20), services: ['SV-23'] };
+  const assistanceId = await add('assistance', days, COUNSELLOR);
+  const request = await idOf('reintegration-partner', 'SELECT support_request_id AS id FROM offer WHERE case_ref = $1', [assistanceId]);
+  const confirmation = { services: days.services, coversFrom: days.from, coversTo: days.until };
+  await post(`/api/support-requests/${request}/confirmation`, confirmation, asker('partner-coordinator', 'ngo-harbour'));
+  await idOf('intake', `SELECT record_id AS id FROM referral_record WHERE referral_id = $1 AND facts -> 'providers' <> '[]'`, [referralId]);
+
+  const choice = { recipient: 'bridge', parts: ['needs'] };
+  await add('package-consents', choice, LAWYER);
+  const packageId = await add('packages', choice, KEEPER);
+  const { focalPoints } = (await mesh.get('ida.identifier', '/api/referral-packages')).body;
+  await post('/api/referral-packages', await packageFromBridge(focalPoints[0], mesh.clock.now()), KEEPER);
+  const inboxId = await idOf('intake', 'SELECT inbox_id AS id FROM referral_package');
+
+  const file = { of: NORTH, invited: [LAWYER.sub, COUNSELLOR.sub], at: { referralId, assistanceId, packageId } };
+  return [
+    [/\/api\/assistance\//, { of: { support: 'ngo-harbour' }, at: { assistanceId } }],
+    [/\/referral-packages\/\{|^GET \/api\/referral-packages$/, { of: NORTH, at: { inboxId }, body: { channel: 'file' } }],
+    [/\{referralId\}\/(assistance|package)/, { ...file, body: { ...days, ...choice, channel: 'file' } }],
+  ];
+}
 
 /** A refused child's referral with a lawyer, a counsellor, a court challenge, a claim, an offence and a match. */
 export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
@@ -41,6 +72,7 @@ export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
   const file = { of: NORTH, invited: [LAWYER.sub, COUNSELLOR.sub], body };
   const ofReferrer = ({ sub }: Asker): boolean => sub === REFERRER.sub;
   return [
+    ...(await sharedThings(mesh, post, referralId, today)),
     [/\/referral-drafts\/\{|^GET \/api\/referral-drafts$/, { of: ofReferrer, at: { draftId } }],
     [/\/referral-receipts/, { of: ofReferrer, at: { referralId: second } }],
     [/^(GET \/api\/referrals|POST \/api\/referrals\/search|GET \/api\/referral-matches)$/, { ...file, at: { referralId } }],

@@ -15,10 +15,12 @@ import { PEOPLE } from './admin/people/area.js';
 import { PROTECTION } from './compliance/protection/area.js';
 import { RECORD } from './compliance/record/area.js';
 import { REFERRAL_REFERENCE } from './referrals/referral-mechanism/area.js';
+import { REFERRAL_PACKAGES } from './referrals/referral-packages/area.js';
 import { REFERRAL_PRIVACY } from './referrals/referral-privacy/area.js';
 import { REFERRALS } from './referrals/referral-queue/area.js';
 import { REFER_FROM_RETURN, SENT_REFERRALS } from './referrals/sent-referrals/area.js';
 import { SAMPLES } from './cases/samples/area.js';
+import { REFERRAL_STATISTICS } from './compliance/referral-statistics/area.js';
 import { STATISTICS } from './compliance/statistics/area.js';
 import { SUSPENSIONS } from './compliance/suspensions/area.js';
 import { WORLD } from './countries/world/area.js';
@@ -34,6 +36,7 @@ export const AREAS: readonly Area[] = [
   MATCHES,
   REFERRALS,
   SENT_REFERRALS,
+  REFERRAL_PACKAGES,
   REFER_FROM_RETURN,
   REFERRAL_REFERENCE,
   PARTNER,
@@ -50,5 +53,6 @@ export const AREAS: readonly Area[] = [
   WORLD,
   ANALYST,
   STATISTICS,
+  REFERRAL_STATISTICS,
   ALERTS,
 ];

@@ -47,6 +47,9 @@ const GROUPS = {
     'referral-queue/menu': HeartHandshake,
     'sent-referrals/menu': Send,
     'sent-referrals/menu.new': Plus,
+    'referral-packages/menu': Inbox,
+    'referral-statistics/menu': ChartColumn,
+    'referral-statistics/menu.assessment': ListChecks,
     'referral-privacy/menu': FileSearch,
   },
   oversight: {

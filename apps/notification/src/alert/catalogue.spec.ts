@@ -71,7 +71,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-53', 'high', 'identifier representative monitor', '1w', 'monitor-lead'], // ours
   ['AL-54', 'warning', 'counsellor representative', '1w', 'identifier'], // ours
   ['AL-55', 'warning', 'representative', '1w', 'counsellor'], // ours
-  ['AL-56', 'high', 'counsellor', '4h', 'identifier'], // ours
+  ['AL-56', 'high', 'counsellor', '4', 'identifier'], // ours
   ['AL-57', 'warning', 'identifier', '1w', 'monitor'], // ours
 ];
 

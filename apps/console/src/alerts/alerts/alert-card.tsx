@@ -20,7 +20,7 @@ import { isAboutReferral, leadsOf } from './alert-links.js';
 export type Alert = components['schemas']['AlertView'];
 
 const TONES: Readonly<Record<Alert['severity'], Tone>> = { info: 'neutral', warning: 'waiting', high: 'danger', critical: 'critical' };
-const SCREENS = ['dead-letters', 'system', 'record', 'imports'] as const;
+const SCREENS = ['dead-letters', 'system', 'record', 'imports', 'packages'] as const;
 
 function Lead({ to, onClick, children }: { readonly to: string | undefined; readonly onClick?: () => void; readonly children: string }) {
   if (to === undefined) return <Text size="sm">{children}</Text>;

@@ -9,13 +9,14 @@ import { PROTECTION } from '../../compliance/protection/area.js';
 import { RECORD } from '../../compliance/record/area.js';
 import { ANALYST } from '../../countries/analyst/area.js';
 import { WORLD } from '../../countries/world/area.js';
+import { REFERRAL_PACKAGES } from '../../referrals/referral-packages/area.js';
 import { REFERRALS } from '../../referrals/referral-queue/area.js';
 import { particularsOf } from './alert-text.js';
 
 type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'caseRef' | 'country'>;
 
 /** Addresses at which somebody acts on an alert. */
-export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record' | 'imports', string>>;
+export type Leads = Partial<Record<'case' | 'country' | 'dead-letters' | 'system' | 'record' | 'imports' | 'packages', string>>;
 
 /** Then its `caseRef` is the id of a referral. */
 export const isAboutReferral = ({ reasons }: Pick<Alert, 'reasons'>): boolean => reasons.includes(REFERRAL_ALERT_REASON);
@@ -38,6 +39,7 @@ export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
     ...(ofCase !== undefined && { case: ofCase }),
     ...((code === 'AL-08' || code === 'AL-42') && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
     ...(code === 'AL-22' && opens(ANALYST) && { imports: '/imports' }),
+    ...(code === 'AL-57' && caseRef === null && opens(REFERRAL_PACKAGES) && { packages: '/referral-packages' }),
     ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
     ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
     ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),

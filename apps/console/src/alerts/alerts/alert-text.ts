@@ -25,6 +25,8 @@ const TITLED = {
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
   'AL-37': ['family-untied', 'family-tied-again', 'refusal-overruled', 'refusal-retracted'],
   'AL-45': ['case-conference', 'more-support'],
+  'AL-56': ['assistance-lost'],
+  'AL-57': ['package-received', 'package-declined', 'package-expired'],
 } as const;
 /** Raised on unknown facts alone when their reasons include `incomplete`. */
 const ON_UNKNOWNS = ['AL-02', 'AL-03', 'AL-04'] as const;

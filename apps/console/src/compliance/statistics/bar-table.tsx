@@ -18,17 +18,25 @@ interface Props {
   readonly bars: readonly Bar[];
   /** Name of the file, without ending. */
   readonly file: string;
+  /** What the numbers are, if not a count. */
+  readonly measure?: string;
+  /** A last row without a bar. null: too few to tell. */
+  readonly total?: number | null;
+  /** Shown instead of an empty table. */
+  readonly empty?: string;
 }
 
 /** A chart that is a table: read by eye as bars, by ear as rows, and by a spreadsheet as CSV. */
-export function BarTable({ title, of, bars, file }: Props) {
+export function BarTable({ title, of, bars, file, measure, total, empty }: Props) {
   const { t } = useTranslation('statistics');
   const format = useFormat();
   const heading = useId();
   const most = Math.max(1, ...bars.map(({ count }) => count ?? 0));
+  const totals = total === undefined || total === 0 ? [] : [{ label: t('total'), count: total }];
+  const all = [...bars, ...totals];
   const save = (): void => {
-    const rows = bars.map(({ label, count }) => [label, count ?? t('hidden')]);
-    download(`${file}.csv`, 'text/csv', csvOf([[of, t('count')], ...rows]));
+    const rows = all.map(({ label, count }) => [label, count ?? t('hidden')]);
+    download(`${file}.csv`, 'text/csv', csvOf([[of, measure ?? t('count')], ...rows]));
   };
   return (
     <section aria-labelledby={heading}>
@@ -40,18 +48,18 @@ export function BarTable({ title, of, bars, file }: Props) {
           {t('csv')}
         </Button>
       </Group>
-      {bars.length === 0 ? (
-        <Text c="dimmed">{t('none')}</Text>
+      {all.length === 0 ? (
+        <Text c="dimmed">{empty ?? t('none')}</Text>
       ) : (
-        <WideTable label={title} head={[of, t('count'), t('chart')]}>
-          {bars.map(({ label, count }) => (
+        <WideTable label={title} head={[of, measure ?? t('count'), t('chart')]}>
+          {all.map(({ label, count }, index) => (
             <Table.Tr key={label}>
               <Table.Th scope="row" w="40%">
                 {label}
               </Table.Th>
               <Table.Td w="20%">{count === null ? t('hidden') : format.number(count)}</Table.Td>
               <Table.Td w="40%" miw={120}>
-                {count !== null && <Progress value={(100 * count) / most} size="lg" aria-hidden />}
+                {count !== null && index < bars.length && <Progress value={(100 * count) / most} size="lg" aria-hidden />}
               </Table.Td>
             </Table.Tr>
           ))}

@@ -47,17 +47,19 @@ export function ConfirmationDetails({ request: { services, host }, details, say 
             ))}
           </Stack>
         </Checkbox.Group>
-        {host === undefined && (<Checkbox.Group
-          label={t('details.conditions')}
-          value={details.conditions ?? []}
-          onChange={(chosen) => say({ ...details, conditions: chosen })}
-        >
-          <Stack gap="xs" mt="xs">
-            {SUPPORT_CONDITIONS.map((condition) => (
-              <Checkbox key={condition} value={condition} label={t(`terms:condition.${condition}`)} />
-            ))}
-          </Stack>
-        </Checkbox.Group>)}
+        {host === undefined && (
+          <Checkbox.Group
+            label={t('details.conditions')}
+            value={details.conditions ?? []}
+            onChange={(chosen) => say({ ...details, conditions: chosen })}
+          >
+            <Stack gap="xs" mt="xs">
+              {SUPPORT_CONDITIONS.map((condition) => (
+                <Checkbox key={condition} value={condition} label={t(`terms:condition.${condition}`)} />
+              ))}
+            </Stack>
+          </Checkbox.Group>
+        )}
       </Stack>
     </Fieldset>
   );

@@ -36,13 +36,15 @@ export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const error = decline.error ?? ask.error;
   return (
     <Stack>
-      {request.host === undefined && (<Radio.Group label={t('other.which')} value={kind} onChange={setKind}>
-        <Stack gap="xs" mt="xs">
-          {KINDS.filter((each) => each !== 'dates' || request.plannedWeeks !== null).map((each) => (
-            <Radio key={each} value={each} label={t(`other.${each}`)} />
-          ))}
-        </Stack>
-      </Radio.Group>)}
+      {request.host === undefined && (
+        <Radio.Group label={t('other.which')} value={kind} onChange={setKind}>
+          <Stack gap="xs" mt="xs">
+            {KINDS.filter((each) => each !== 'dates' || request.plannedWeeks !== null).map((each) => (
+              <Radio key={each} value={each} label={t(`other.${each}`)} />
+            ))}
+          </Stack>
+        </Radio.Group>
+      )}
       {kind === 'question' && (
         <Choice
           label={t('question')}

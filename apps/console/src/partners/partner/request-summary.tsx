@@ -67,7 +67,9 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
   return (
     <Stack component="dl" gap="sm" m={0}>
       <Line name={t('request.place')}>{fields.place}</Line>
-      <Line name={t(request.host === undefined ? 'request.weeks' : 'request.days')}>{plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}</Line>
+      <Line name={t(request.host === undefined ? 'request.weeks' : 'request.days')}>
+        {plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}
+      </Line>
       <Line name={t('request.person')}>{fields.person}</Line>
       {dependants !== undefined && <Line name={t('request.dependants')}>{format.number(dependants)}</Line>}
       <Line name={t('request.languages')}>{fields.languages}</Line>

@@ -71,7 +71,8 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
           {request.changes != null && ` · ${t('amended')}`}
           {isHost && ` · ${t('host')}`}
           {!isHost && caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
-          {plannedWeeks !== null && ` · ${t(isHost ? 'request.days' : 'request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
+          {plannedWeeks !== null &&
+            ` · ${t(isHost ? 'request.days' : 'request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
         </Text>
         <Text size="sm" c="dimmed" lineClamp={2}>
           {named.map((code) => t(`terms:${code}`)).join(' · ')}

@@ -11,7 +11,7 @@ import { useCommonFields } from './record-fields.js';
 import { mayRecord } from './referral.js';
 import type { SectionProps } from './referral.js';
 
-const BLOCKS = ['decision-pending', 'challenge-open', 'reflection-running', 'claim-open'] as const;
+const BLOCKS = ['decision-pending', 'challenge-open', 'reflection-running', 'claim-open', 'package-pending'] as const;
 
 /** Other files that may be about the same person. Only the keeper's identifiers are told. */
 export function SimilarFiles({ referral }: SectionProps) {

@@ -17,7 +17,9 @@ export const SECTIONS: readonly Section[] = [
   { tab: 'overview', roles: EVERYONE, load: () => import('./overview.js') },
   { tab: 'person', roles: CASEWORKERS, load: () => import('./person.js') },
   { tab: 'identification', roles: EVERYONE, load: () => import('../referral-identification/identification.js') },
+  { tab: 'assistance', roles: CASEWORKERS, load: () => import('../referral-assistance/assistance.js') },
   { tab: 'justice', roles: NOT_COUNSELLOR, load: () => import('../referral-justice/justice.js') },
   { tab: 'returns', roles: [...NOT_COUNSELLOR, 'monitor'], load: () => import('../referral-matches/matches.js') },
+  { tab: 'abroad', roles: CASEWORKERS, load: () => import('../referral-packages/abroad.js') },
   { tab: 'history', roles: EVERYONE, load: () => import('./history.js') },
 ];

@@ -10,13 +10,20 @@ export class AssistanceRequestDto {
   @Day({ description: 'The first day of service: today or later' }) from!: string;
   @Day({ description: 'The last day of service, at most 180 days after the first' }) until!: string;
 
-  @SomeOf(HOST_SERVICES, { optional: true, description: 'Left out: shelter or care placement, health check, counselling, legal aid, caseworker' })
+  @SomeOf(HOST_SERVICES, {
+    optional: true,
+    description: 'Left out: shelter or care placement, health check, counselling, legal aid, caseworker',
+  })
   @ArrayNotEmpty()
   services?: ServiceCode[];
 
   @Flag({ optional: true, description: 'Partners must answer within four hours' }) urgent?: boolean;
 
-  @Field({ optional: true, description: 'Left out: only partners that serve the whole country' }, { type: String, example: 'BE-BRU' }, IsRegionCode())
+  @Field(
+    { optional: true, description: 'Left out: only partners that serve the whole country' },
+    { type: String, example: 'BE-BRU' },
+    IsRegionCode(),
+  )
   region?: string;
 
   @Field(
@@ -55,7 +62,8 @@ class AssistanceView extends AssistanceTermsView {
   @ApiProperty({ type: [String] }) excludedPlaces!: readonly string[];
   @ApiProperty() children!: number;
   @ApiProperty({ type: [AssistanceProviderView] }) providers!: readonly AssistanceProviderView[];
-  @ApiProperty({ enum: HOST_SERVICES, isArray: true, description: 'No suitable partner is left to ask' }) nobodyFor!: readonly ServiceCode[];
+  @ApiProperty({ enum: HOST_SERVICES, isArray: true, description: 'No suitable partner is left to ask' })
+  nobodyFor!: readonly ServiceCode[];
   @ApiProperty({ description: 'A confirmation was withdrawn and has not been replaced' }) lost!: boolean;
 }
 

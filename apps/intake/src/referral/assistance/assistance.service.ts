@@ -35,7 +35,11 @@ const AGE_BANDS = { adult: 'adult', child: 'child', 'in-doubt': 'unknown' } as c
 
 const notFound = (): Problem => new NotYours('There is no such request for assistance, or you have no access to it.');
 
-function requestProblems({ from, until, region, excludedPlaces = [] }: AssistanceRequestDto, file: ReferralFile, now: Date): FieldProblem[] {
+function requestProblems(
+  { from, until, region, excludedPlaces = [] }: AssistanceRequestDto,
+  file: ReferralFile,
+  now: Date,
+): FieldProblem[] {
   const { state, timeZone } = file.mechanism.description;
   const isAbroad = (code: string): boolean => !code.startsWith(`${state}-`);
   return [
@@ -115,9 +119,14 @@ export class ReferralAssistance implements OnModuleInit {
       const [file] = referralId === undefined ? [] : await this.files.load(tx, [referralId]);
       const now = this.clock.now();
       const request = file === undefined ? undefined : assistanceOf(file, now).find((each) => each.assistanceId === assistanceId);
-      if (file === undefined || request?.providers.some(({ organisation }) => organisation === caller.organisation) !== true) throw notFound();
+      if (file === undefined || request?.providers.some(({ organisation }) => organisation === caller.organisation) !== true)
+        throw notFound();
       if (!hasConsent(file, 'CN-02'))
-        throw new Problem('consent-missing', 409, 'The person has not agreed to share their name and contact. Their counsellor can record consent.');
+        throw new Problem(
+          'consent-missing',
+          409,
+          'The person has not agreed to share their name and contact. Their counsellor can record consent.',
+        );
       const [identity = {}] = await this.files.identitiesOf(file);
       await recordAudit(tx, { action: 'referral.read-contact', caller, subject: file.referralId, detail: { purpose: 'support' } }, now);
       return { person: partsOf(identity, NAMES_AND_CONTACT) };

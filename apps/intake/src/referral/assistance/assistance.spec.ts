@@ -2,7 +2,20 @@ import { AttentionRaised, HostSupportChanged, HostSupportEnded, HostSupportReque
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import type { ActingIntake } from '../../../test/acting-intake.js';
-import { activeAlerts, alertFor, attempt, bodyOf, decide, invite, passTo, record, refer, refusalOf, startWithMechanisms, WHY } from '../../../test/referral-setup.js';
+import {
+  activeAlerts,
+  alertFor,
+  attempt,
+  bodyOf,
+  decide,
+  invite,
+  passTo,
+  record,
+  refer,
+  refusalOf,
+  startWithMechanisms,
+  WHY,
+} from '../../../test/referral-setup.js';
 
 const COUNSELLOR = 'konrad.counsellor';
 const SHELTER = 'hana.coordinator';
@@ -48,16 +61,23 @@ test('the request is anonymous, names no referral and proposes a care placement 
 });
 
 test('name and contact need a confirmation and consent, and end with either', async () => {
-  const request = await requested({ identity: { names: [{ full: 'Linh Example' }], birthDate: '1994-05-17', contact: { phones: ['+44 1632 960000'] } } });
+  const request = await requested({
+    identity: { names: [{ full: 'Linh Example' }], birthDate: '1994-05-17', contact: { phones: ['+44 1632 960000'] } },
+  });
   const { id, caseRef } = request;
   expect(refusalOf(await contact(SHELTER, caseRef))).toBe('404 not-found');
   await report(request, 2, { providers: [HAVEN] }, 'confirmed');
   expect(refusalOf(await contact(SHELTER, caseRef))).toBe('409 consent-missing');
   await record(intake, COUNSELLOR, id, 'consents', { code: 'CN-02', given: true });
   await decide(intake, id, 'initial', 'negative');
-  expect((await contact(SHELTER, caseRef)).body).toEqual({ person: { names: [{ full: 'Linh Example' }], contact: { phones: ['+44 1632 960000'] } } });
+  expect((await contact(SHELTER, caseRef)).body).toEqual({
+    person: { names: [{ full: 'Linh Example' }], contact: { phones: ['+44 1632 960000'] } },
+  });
   expect(refusalOf(await contact('carla.coordinator', caseRef))).toBe('404 not-found');
-  const logged = await intake.outside.query(`SELECT organisation FROM audit_entry WHERE action = 'referral.read-contact' AND subject = $1`, [id]);
+  const logged = await intake.outside.query(
+    `SELECT organisation FROM audit_entry WHERE action = 'referral.read-contact' AND subject = $1`,
+    [id],
+  );
   expect(logged.rows).toEqual([{ organisation: 'ngo-haven' }]);
 
   await record(intake, COUNSELLOR, id, 'consents', { code: 'CN-02', given: false });
@@ -83,7 +103,9 @@ test('the counsellor is alerted while a partner is missing, and an older report 
   await report(request, 4, { ended: true }, 'no-partner');
   await report(request, 6, { providers: [HAVEN] }, 'confirmed');
   expect((await activeAlerts(intake, request.id)).filter((key) => key.startsWith('AL-56'))).toEqual([]);
-  const stored = await intake.outside.query(`SELECT FROM referral_record WHERE referral_id = $1 AND kind = 'assistance-state'`, [request.id]);
+  const stored = await intake.outside.query(`SELECT FROM referral_record WHERE referral_id = $1 AND kind = 'assistance-state'`, [
+    request.id,
+  ]);
   expect(stored.rowCount).toBe(2);
 });
 

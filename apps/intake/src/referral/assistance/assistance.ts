@@ -27,7 +27,11 @@ export interface Assistance extends FactsOf<'assistance'> {
 export const reportOn = (file: ReferralFile, assistanceId: string): ReferralRecord<'assistance-state'> | undefined =>
   recordsOf(file, 'assistance-state').findLast(({ facts }) => facts.assistanceId === assistanceId);
 
-function stateOf(services: readonly ServiceCode[], providers: readonly HostProvider[], nobodyFor: readonly ServiceCode[]): Assistance['state'] {
+function stateOf(
+  services: readonly ServiceCode[],
+  providers: readonly HostProvider[],
+  nobodyFor: readonly ServiceCode[],
+): Assistance['state'] {
   if (services.every((code) => providers.some((provider) => provider.services.includes(code)))) return 'confirmed';
   if (nobodyFor.length > 0) return 'no-partner';
   return providers.length > 0 ? 'partly-confirmed' : 'requested';
@@ -40,7 +44,8 @@ export function assistanceOf(file: ReferralFile, now: Date): Assistance[] {
     const report = reportOn(file, assistanceId)?.facts;
     const head = { ...facts, assistanceId, requestedAt: recordedAt, number: report?.number ?? null };
     const wasEnded = recordsOf(file, 'assistance-end').some((end) => end.facts.assistanceId === assistanceId);
-    if (wasEnded || report?.ended === true || facts.until < today) return { ...head, state: 'ended', providers: [], nobodyFor: [], lost: false };
+    if (wasEnded || report?.ended === true || facts.until < today)
+      return { ...head, state: 'ended', providers: [], nobodyFor: [], lost: false };
     const { providers = [], nobodyFor = [], lost = false } = report ?? {};
     return { ...head, state: stateOf(facts.services, providers, nobodyFor), providers, nobodyFor, lost };
   });

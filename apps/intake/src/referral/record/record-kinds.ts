@@ -15,7 +15,8 @@ import type { MatchRecords } from './match-kinds.js';
 import type { KindsOf } from './record-kind.js';
 
 /** Every kind of record in a referral file. Row-level security, retraction, the file view and the export follow from this table. */
-export interface RecordTypes extends AssistanceRecords, FileRecords, IdentificationRecords, JusticeRecords, MatchRecords, PackageRecords, WelfareRecords {}
+export interface RecordTypes
+  extends AssistanceRecords, FileRecords, IdentificationRecords, JusticeRecords, MatchRecords, PackageRecords, WelfareRecords {}
 
 export const RECORD_KINDS: KindsOf<RecordTypes> = {
   ...FILE_KINDS,

@@ -25,7 +25,13 @@ interface Counted {
   readonly isNew: (record: Pick<ReferralRecord, 'recordedAt'>) => boolean;
 }
 
-const SEXUAL: readonly string[] = ['SexualExploitation', 'Prostitution', 'Pornography', 'RemoteInteractiveServices', 'PrivateSexualServices'];
+const SEXUAL: readonly string[] = [
+  'SexualExploitation',
+  'Prostitution',
+  'Pornography',
+  'RemoteInteractiveServices',
+  'PrivateSexualServices',
+];
 
 function formOf(type: ReferralExploitationType): string {
   if (SEXUAL.includes(type)) return 'sexual';
@@ -36,14 +42,17 @@ function formOf(type: ReferralExploitationType): string {
 
 const oneOf = (values: readonly string[]): string => (new Set(values).size > 1 ? 'multiple' : (values[0] ?? 'unknown'));
 const when = (holds: boolean, ...observation: Observation): Observation[] => (holds ? [observation] : []);
-const newOf = <Kind extends RecordKind>({ file, isNew }: Counted, kind: Kind): ReferralRecord<Kind>[] => recordsOf(file, kind).filter(isNew);
+const newOf = <Kind extends RecordKind>({ file, isNew }: Counted, kind: Kind): ReferralRecord<Kind>[] =>
+  recordsOf(file, kind).filter(isNew);
 
 function ofQuarter(counted: Counted): Observation[] {
   const { file, end, atEnd, earlier, isNew } = counted;
   const dayOf = (instant: Date): string => dayIn(instant, file.mechanism.calendar.timeZone);
   const decided = roundsOf(file).flatMap(({ steps }) =>
     steps.flatMap(({ step, openedAt, decision }) =>
-      openedAt === null || decision === undefined || !isNew(decision) ? [] : [[step.id, daysBetween(dayOf(openedAt), dayOf(decision.happenedAt))] as const],
+      openedAt === null || decision === undefined || !isNew(decision)
+        ? []
+        : [[step.id, daysBetween(dayOf(openedAt), dayOf(decision.happenedAt))] as const],
     ),
   );
   const waiting = atEnd.state === 'closed' ? [] : atEnd.steps.filter(({ status }) => status === 'open');
@@ -77,16 +86,23 @@ function ofVictims({ file, atEnd, atStart }: Counted): Observation[] {
 function ofProtection(counted: Counted): Observation[] {
   const { file, atEnd, atStart } = counted;
   const gaveStepPermit = newOf(counted, 'decision').some(
-    ({ facts }) => facts.outcome === 'positive' && file.mechanism.description.steps.some(({ id, permit }) => id === facts.step && permit !== undefined),
+    ({ facts }) =>
+      facts.outcome === 'positive' && file.mechanism.description.steps.some(({ id, permit }) => id === facts.step && permit !== undefined),
   );
   const requests = newOf(counted, 'assistance').map(({ recordId }) => recordId);
-  const isServed = recordsOf(file, 'assistance-state').some(({ facts }) => requests.includes(facts.assistanceId) && facts.providers.length > 0);
+  const isServed = recordsOf(file, 'assistance-state').some(
+    ({ facts }) => requests.includes(facts.assistanceId) && facts.providers.length > 0,
+  );
   const startsReflection = atEnd.reflection.status !== 'not-offered' && (atStart?.reflection.status ?? 'not-offered') === 'not-offered';
   return [
     ...when(startsReflection, 'protection', 'reflection'),
     ...when(gaveStepPermit || newOf(counted, 'permit').some(({ facts }) => facts.event === 'granted'), 'protection', 'permit'),
     ...when(newOf(counted, 'guardian').length > 0, 'protection', 'guardian'),
-    ...when(newOf(counted, 'legal-aid').some(({ facts }) => facts.status === 'granted'), 'protection', 'legal-aid'),
+    ...when(
+      newOf(counted, 'legal-aid').some(({ facts }) => facts.status === 'granted'),
+      'protection',
+      'legal-aid',
+    ),
     ...when(requests.length > 0, 'assistance', isServed ? 'confirmed' : 'unconfirmed'),
   ];
 }
@@ -124,5 +140,10 @@ export function observe(whole: ReferralFile, { kind, from, before }: Period): Ob
   };
   if (kind === 'quarter') return ofQuarter(counted);
   const sent = packagesOf(file, end).findLast(({ record }) => counted.isNew(record));
-  return [...ofVictims(counted), ...ofProtection(counted), ...ofJustice(counted), ...when(sent !== undefined, 'packages-sent', sent?.state ?? '')];
+  return [
+    ...ofVictims(counted),
+    ...ofProtection(counted),
+    ...ofJustice(counted),
+    ...when(sent !== undefined, 'packages-sent', sent?.state ?? ''),
+  ];
 }

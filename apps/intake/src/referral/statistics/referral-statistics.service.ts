@@ -55,7 +55,7 @@ export class ReferralStatistics {
   private async count(tx: Tx, mechanism: string, period: Period): Promise<Table[]> {
     const tally = new Tally();
     for (const event of await eventsIn(tx, mechanism, period)) tally.add([event]);
-    for (let after: string | undefined = NIL_UUID; after !== undefined; ) {
+    for (let after: string | undefined = NIL_UUID; after !== undefined;) {
       const ids = await referralsIn(tx, mechanism, period, after, PAGE);
       for (const file of ids.length === 0 ? [] : await this.files.load(tx, ids)) tally.add(observe(file, period));
       after = ids[PAGE - 1];

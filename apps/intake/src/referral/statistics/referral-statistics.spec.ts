@@ -19,7 +19,9 @@ async function published(period: string) {
   await intake.app.get(ReferralStatistics).countPeriods();
   const { items } = bodyOf<any>(await intake.get('mona.monitor', '/api/referral-statistics'));
   const { tables } = items.find((each) => each.mechanism === 'gb' && each.period === period);
-  return Object.fromEntries(tables.map(({ id, total, rows }) => [id, { total, ...Object.fromEntries(rows.map(({ code, value }) => [code, value])) }]));
+  return Object.fromEntries(
+    tables.map(({ id, total, rows }) => [id, { total, ...Object.fromEntries(rows.map(({ code, value }) => [code, value])) }]),
+  );
 }
 
 test('each period is counted once, from what was recorded by its end', async () => {

@@ -32,7 +32,12 @@ const needsCooperation = (step: Step | undefined, steps: readonly Step[]): boole
   step !== undefined && (step.needsCooperation === true || needsCooperation(steps.find(({ id }) => id === step.after), steps)); // prettier-ignore
 
 /** `undefined` where the description is silent: a file that names no review or State fund does not show that there is none. */
-function computed({ referrers, steps, review, remedies = [] }: Mechanism): Partial<Record<number, readonly [field: string, Answer] | undefined>> {
+function computed({
+  referrers,
+  steps,
+  review,
+  remedies = [],
+}: Mechanism): Partial<Record<number, readonly [field: string, Answer] | undefined>> {
   const first = steps.find(({ gives }) => gives !== undefined);
   return {
     1: ['referrers', yesIf(referrers.includes('ngo'))],

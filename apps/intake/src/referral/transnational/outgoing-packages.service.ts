@@ -99,7 +99,12 @@ export class OutgoingPackages {
   }
 
   /** Delivers the package or, once it is revoked, the revocation. The file is not locked while the recipient answers. */
-  async deliver(caller: Caller, referralId: string, packageId: string, channel: PackageChannel): Promise<ReferralAnswer & { envelope?: Envelope }> {
+  async deliver(
+    caller: Caller,
+    referralId: string,
+    packageId: string,
+    channel: PackageChannel,
+  ): Promise<ReferralAnswer & { envelope?: Envelope }> {
     const { recipient, message, envelope } = await this.files.read(caller, referralId, 'referral.send', (reading) =>
       this.sealed(reading, packageIn(reading, packageId)),
     );

@@ -21,7 +21,8 @@ class PackageIdentityDto {
   @Text(200, OPTIONAL) fullName?: string;
   @Text(10, { optional: true, description: 'YYYY, YYYY-MM or YYYY-MM-DD' }) prs_Birthdate?: string;
   @OneOf(Object.values(STANDARD_GENDERS), OPTIONAL) prs_Gender?: string;
-  @Field(OPTIONAL, { type: [String] }, IsArray(), ArrayMaxSize(10), ArrayUnique(), IsCountryCode({ each: true })) prs_Citizenship?: string[];
+  @Field(OPTIONAL, { type: [String] }, IsArray(), ArrayMaxSize(10), ArrayUnique(), IsCountryCode({ each: true }))
+  prs_Citizenship?: string[];
   @Text(40, OPTIONAL) prs_MobilePhone?: string;
   @Text(320, OPTIONAL) prs_Email?: string;
   @Text(500, OPTIONAL) safeContact?: string;

@@ -52,7 +52,12 @@ export interface PackageContent {
     urgency: readonly Urgency[];
     services: readonly ServiceCode[];
   }>;
-  readonly claims?: readonly ({ readonly route: ClaimRoute; readonly country: string; readonly state: ClaimState; readonly currency: string } & Optional<{
+  readonly claims?: readonly ({
+    readonly route: ClaimRoute;
+    readonly country: string;
+    readonly state: ClaimState;
+    readonly currency: string;
+  } & Optional<{
     limitationDate: string;
     amountClaimed: number;
     amountAwarded: number;
@@ -64,7 +69,12 @@ export interface PackageContent {
 const compact = <T>(value: T): T => JSON.parse(JSON.stringify(value, (_, each: unknown) => each ?? undefined)) as T;
 
 /** The address stays here: it is where the person is sheltered now. */
-export function contentOf(file: ReferralFile, { names, birthDate, contact }: Identity, parts: readonly PackagePart[], now: Date): PackageContent {
+export function contentOf(
+  file: ReferralFile,
+  { names, birthDate, contact }: Identity,
+  parts: readonly PackagePart[],
+  now: Date,
+): PackageContent {
   const { ageGroup, gender, nationalities, exploitationTypes, language, interpreterNeeded, dependants, urgency } = personOf(file);
   const name = names?.find(({ kind = 'official' }) => kind === 'official') ?? names?.[0];
   const all = {
@@ -97,7 +107,11 @@ const unlessEmpty = <T extends object>(fields: T): T | undefined => (Object.keys
 /** The referral that an accepted package opens. The foreign status is not part of it. */
 export function formOf({ ageGroup, identity = {}, status, needs }: PackageContent, mechanism: string, now: Date): ReferralFormDto {
   const names = listOf(unlessEmpty({ given: identity.prs_FirstName, family: identity.prs_SecondName, full: identity.fullName }));
-  const contact = unlessEmpty({ phones: listOf(identity.prs_MobilePhone), emails: listOf(identity.prs_Email), safeWay: identity.safeContact });
+  const contact = unlessEmpty({
+    phones: listOf(identity.prs_MobilePhone),
+    emails: listOf(identity.prs_Email),
+    safeWay: identity.safeContact,
+  });
   return compact({
     ...{ mechanism, ageGroup, encounteredAt: now.toISOString(), consent: 'given' },
     identity: unlessEmpty({ names, birthDate: identity.prs_Birthdate, contact }),

@@ -24,7 +24,8 @@ const PAGE = 50;
 const stateOf = ({ state, expiresAt }: ReceivedPackage, now: Date): ReceivedPackage['state'] =>
   state === 'received' && expiresAt <= now ? 'expired' : state;
 
-const wrongState = (state: string): Problem => new Problem('package-state', 409, `The package is ${state}, so this is not possible.`, { state });
+const wrongState = (state: string): Problem =>
+  new Problem('package-state', 409, `The package is ${state}, so this is not possible.`, { state });
 
 function viewOf(row: ReceivedPackage, recipients: readonly Recipient[], now: Date): ReceivedPackageView {
   const { inboxId, packageId, mechanism, receivedAt, expiresAt, answerSentAt, referralId } = row;

@@ -29,7 +29,10 @@ type Verified = Opened<FocalPoint, Recipient>;
 /** Checks the content as a referral form would be. Fields that this version does not know are dropped. `invalid-fields` 422. */
 export function contentIn({ body, to }: Verified, now: Date): PackageContent {
   if (!isRecord(body['referral'])) throw refusalFor('unreadable');
-  const content = plainToInstance(PackageContentDto, JSON.parse(JSON.stringify(body['referral'], (_, each: unknown) => each ?? undefined)) as object);
+  const content = plainToInstance(
+    PackageContentDto,
+    JSON.parse(JSON.stringify(body['referral'], (_, each: unknown) => each ?? undefined)) as object,
+  );
   refuseFields(fieldErrors(validateSync(content, { whitelist: true })));
   refuseFields(readForm(formOf(content as PackageContent, to.mechanism.id, now), now).problems);
   return content as PackageContent;

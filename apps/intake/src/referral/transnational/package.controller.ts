@@ -6,7 +6,14 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
 import { OutgoingPackages } from './outgoing-packages.service.js';
-import { PackageConsentDto, PackageDeliveryDto, PackageDeliveryView, PackageDto, PackageListView, PackageOutcomeDto } from './package.dto.js';
+import {
+  PackageConsentDto,
+  PackageDeliveryDto,
+  PackageDeliveryView,
+  PackageDto,
+  PackageListView,
+  PackageOutcomeDto,
+} from './package.dto.js';
 
 @ApiTags('referrals')
 @Controller('api/referrals/:referralId')

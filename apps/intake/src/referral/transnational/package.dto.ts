@@ -9,7 +9,11 @@ import type { PackageAnswer, PackageChannel } from './package-kinds.js';
 import { PACKAGE_STATES, SENDING_OBSTACLES } from './packages.js';
 
 export const RECEIVED_STATES = ['received', 'accepted', 'declined', 'revoked', 'expired'] as const;
-const ENVELOPE = { type: 'object', additionalProperties: { type: 'string' }, description: 'A JWE in the flattened JSON serialisation' } as const;
+const ENVELOPE = {
+  type: 'object',
+  additionalProperties: { type: 'string' },
+  description: 'A JWE in the flattened JSON serialisation',
+} as const;
 
 export class PackageDto {
   @Text(40, { description: 'The id of a registered recipient' }) recipient!: string;
@@ -75,7 +79,9 @@ class ForeignReferralView extends PeerView {
   @ApiProperty({ format: 'uuid' }) packageId!: string;
   @ApiPropertyOptional({ type: PackageStatusDto, description: 'Information only' }) status?: object | undefined;
   @ApiPropertyOptional({ type: PackageNeedsDto }) needs?: object | undefined;
-  @ApiPropertyOptional({ type: [PackageClaimDto], description: 'For representatives and guardians' }) claims?: readonly object[] | undefined;
+  @ApiPropertyOptional({ type: [PackageClaimDto], description: 'For representatives and guardians' }) claims?:
+    | readonly object[]
+    | undefined;
 }
 
 export class PackageListView {
@@ -112,7 +118,8 @@ class FocalPointView {
 export class ReceivedPackageListView {
   @ApiProperty({ type: [ReceivedPackageView], description: 'Newest first' }) items!: readonly ReceivedPackageView[];
   @ApiProperty({ type: String, nullable: true }) nextCursor!: string | null;
-  @ApiProperty({ type: [FocalPointView], description: 'Your own public keys, for others to register' }) focalPoints!: readonly FocalPointView[];
+  @ApiProperty({ type: [FocalPointView], description: 'Your own public keys, for others to register' })
+  focalPoints!: readonly FocalPointView[];
 }
 
 export class PackageReceiptView {

@@ -4,7 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import request from 'supertest';
 import { ActingIntake } from '../../../test/acting-intake.js';
-import { activeAlerts, attempt, bodyOf, decide, fileOf, invite, passTo, record, refer, refusalOf, WHY } from '../../../test/referral-setup.js';
+import {
+  activeAlerts,
+  attempt,
+  bodyOf,
+  decide,
+  fileOf,
+  invite,
+  passTo,
+  record,
+  refer,
+  refusalOf,
+  WHY,
+} from '../../../test/referral-setup.js';
 import { seal } from './envelope.js';
 import { PackageInbox } from './package-inbox.service.js';
 import { keysFrom } from './package-keys.js';
@@ -29,7 +41,11 @@ async function install(mechanism: object) {
   const intake = await ActingIntake.start({ INTAKE_REFERRAL_FOLDER: folder });
   const [{ signingKey, encryptionKey, country }] = bodyOf<any>(await intake.get(IDA, INBOX)).focalPoints;
   const entry = { signingKey, encryptionKey, country, authority: true, url: `${await intake.app.getUrl()}/api/referral-deliveries` };
-  return { intake, entry, register: (recipients: object[]) => writeFileSync(join(folder, 'recipients.yaml'), JSON.stringify({ recipients })) };
+  return {
+    intake,
+    entry,
+    register: (recipients: object[]) => writeFileSync(join(folder, 'recipients.yaml'), JSON.stringify({ recipients })),
+  };
 }
 
 beforeAll(async () => {
@@ -37,7 +53,14 @@ beforeAll(async () => {
     install({ id: 'gb', use: 'GB', bodies: { authority: 'authority-north' } }),
     install({ id: 'ge', use: 'GE', bodies: { 'state-fund': 'authority-north' } }),
   ]);
-  const ngo = { id: 'ngo', name: 'An NGO', country: 'GE', authority: false, signingKey: third.signingKey, encryptionKey: third.encryptionKey };
+  const ngo = {
+    id: 'ngo',
+    name: 'An NGO',
+    country: 'GE',
+    authority: false,
+    signingKey: third.signingKey,
+    encryptionKey: third.encryptionKey,
+  };
   gb.register([{ id: 'fund', name: 'State Fund', ...ge.entry }, ngo]);
   ge.register([{ id: 'britain', name: 'Competent authority', ...gb.entry }, ngo]);
   [britain, georgia, georgiaKeys] = [gb.intake, ge.intake, ge.entry];
@@ -56,9 +79,11 @@ async function consenting(form: object = {}, consent: object = {}): Promise<stri
 }
 
 const create = (id: string, parts = ALL, recipient = 'fund') => attempt(britain, IDA, id, 'packages', { recipient, parts });
-const deliver = (id: string, packageId: string, channel: string) => attempt(britain, IDA, id, `packages/${packageId}/deliveries`, { channel });
+const deliver = (id: string, packageId: string, channel: string) =>
+  attempt(britain, IDA, id, `packages/${packageId}/deliveries`, { channel });
 const logOf = async (id: string, user = IDA, intake = britain) => bodyOf<any>(await intake.get(user, `/api/referrals/${id}/packages`));
-const inboxEntry = async (packageId: string) => bodyOf<any>(await georgia.get(IDA, INBOX)).items.find((each) => each.packageId === packageId);
+const inboxEntry = async (packageId: string) =>
+  bodyOf<any>(await georgia.get(IDA, INBOX)).items.find((each) => each.packageId === packageId);
 const answer = (inboxId: string, given: string) => georgia.post(IDA, `${INBOX}/${inboxId}/answer`, { answer: given });
 
 async function exported(id: string, parts = ALL, recipient = 'fund') {
@@ -73,13 +98,27 @@ const importFile = async (intake: ActingIntake, content: Buffer | object) =>
     .send(Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content)));
 
 const stored = async () =>
-  (await georgia.outside.query('SELECT (SELECT count(*) FROM referral)::int AS files, (SELECT count(*) FROM referral_package)::int AS packages')).rows[0];
+  (
+    await georgia.outside.query(
+      'SELECT (SELECT count(*) FROM referral)::int AS files, (SELECT count(*) FROM referral_package)::int AS packages',
+    )
+  ).rows[0];
 
 test('a package opens exactly one file, however often it is sent and accepted', async () => {
-  const identity = { names: [{ given: 'Thị Canary', family: 'Nguyễn' }], birthDate: '1994-05', contact: { address: '1 Shelter Road', safeWay: 'Call after six' } };
+  const identity = {
+    names: [{ given: 'Thị Canary', family: 'Nguyễn' }],
+    birthDate: '1994-05',
+    contact: { address: '1 Shelter Road', safeWay: 'Call after six' },
+  };
   const id = await consenting({ identity, exploitationTypes: ['ForcedCriminality'] });
   await decide(britain, id, 'initial', 'positive');
-  await record(britain, LAWYER, id, 'claims', { route: 'civil', country: 'GB', currency: 'GBP', limitationDate: 'unknown', amountClaimed: 1_200_000 });
+  await record(britain, LAWYER, id, 'claims', {
+    route: 'civil',
+    country: 'GB',
+    currency: 'GBP',
+    limitationDate: 'unknown',
+    amountClaimed: 1_200_000,
+  });
   const before = await stored();
   const { packageId, envelope } = await exported(id);
   for (const sent of await Promise.all([deliver(id, packageId, 'api'), deliver(id, packageId, 'api')])) expect(sent.status).toBe(201);
@@ -89,7 +128,10 @@ test('a package opens exactly one file, however often it is sent and accepted', 
 
   const { inboxId } = await inboxEntry(packageId);
   const { content } = bodyOf<any>(await georgia.get(IDA, `${INBOX}/${inboxId}`));
-  expect(content).toMatchObject({ identity: { prs_FirstName: 'Thị Canary', prs_Gender: 'Feminine' }, status: { vic_TypeOfExploitation: ['Other'] } });
+  expect(content).toMatchObject({
+    identity: { prs_FirstName: 'Thị Canary', prs_Gender: 'Feminine' },
+    status: { vic_TypeOfExploitation: ['Other'] },
+  });
   expect(JSON.stringify(content)).not.toMatch(/Shelter Road|claims/);
   const outsider = { sub: 'other', organisation: 'authority-south', roles: ['identifier'] };
   expect((await georgia.get(outsider, `${INBOX}/${inboxId}`)).status).toBe(404);
@@ -111,7 +153,9 @@ test('a package opens exactly one file, however often it is sent and accepted', 
   expect(logged).toMatchObject({ packageId, state: 'accepted', peerName: 'State Fund', parts: ALL });
   expect(logged.deliveries.map(({ channel }) => channel)).toEqual(['file', 'api', 'api', 'api']);
   for (const { outside } of [britain, georgia]) {
-    const { rows } = await outside.query('SELECT r::text FROM referral_record r UNION ALL SELECT p::text FROM referral_package p UNION ALL SELECT a::text FROM audit_entry a');
+    const { rows } = await outside.query(
+      'SELECT r::text FROM referral_record r UNION ALL SELECT p::text FROM referral_package p UNION ALL SELECT a::text FROM audit_entry a',
+    );
     expect(JSON.stringify(rows)).not.toContain('Canary');
   }
 });
@@ -128,7 +172,13 @@ test('a tampered, expired, misaddressed or invalid package is refused and change
   const refusals = [
     [{ ...envelope, ciphertext: flipped }, 'package-tampered'],
     [forAnother.envelope, 'package-misaddressed'],
-    [await signedBy(keysFrom(() => randomBytes(32)), { referral }), 'package-sender-unknown'],
+    [
+      await signedBy(
+        keysFrom(() => randomBytes(32)),
+        { referral },
+      ),
+      'package-sender-unknown',
+    ],
     [await signedBy(third, { referral: { ...referral, con_Consent: false } }), 'invalid-fields'],
     [await signedBy(third, { referral: { ...referral, identity: { prs_Birthdate: '1994-13' } } }), 'invalid-fields'],
     [await signedBy(third, { answer: 'accepted' }), 'package-unknown'],

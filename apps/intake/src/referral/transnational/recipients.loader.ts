@@ -8,7 +8,9 @@ import type { Recipient } from './recipient.js';
 
 function faultsOf(recipient: Recipient, index: number, all: readonly Recipient[]): Fault[] {
   const at = (field: string, cause: string): Fault => ({ path: ['recipients', index, field], cause });
-  const repeated = (['id', 'signingKey'] as const).filter((field) => all.slice(0, index).some((earlier) => earlier[field] === recipient[field]));
+  const repeated = (['id', 'signingKey'] as const).filter((field) =>
+    all.slice(0, index).some((earlier) => earlier[field] === recipient[field]),
+  );
   return [
     ...(isCountryCode(recipient.country) ? [] : [at('country', 'must be an ISO 3166-1 alpha-2 code, such as MD')]),
     ...repeated.map((field) => at(field, 'is used by an earlier recipient')),

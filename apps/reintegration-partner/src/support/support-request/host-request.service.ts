@@ -102,7 +102,9 @@ export class HostRequestService {
     for (const each of ended) {
       await this.tracing.tellToStop(tx, each, at);
       const { caseRef, authority, confirmations } = each;
-      const audience = confirmations.filter(({ state }) => state === 'standing').flatMap(({ organisation }) => answersIn(each, organisation));
+      const audience = confirmations
+        .filter(({ state }) => state === 'standing')
+        .flatMap(({ organisation }) => answersIn(each, organisation));
       const about = { caseRef, authority, country: null, audience, reasons: ['assistance-ended'] };
       await this.outbox.add(tx, [attentionRaised({ code: 'AL-15', severity: 'high', dedupeKey: `AL-15:ended:${caseRef}`, ...about }, at)]);
     }

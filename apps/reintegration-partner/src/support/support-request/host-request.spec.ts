@@ -50,13 +50,18 @@ async function ask(overrides: Partial<HostSupportRequested> = {}) {
 const confirm = (user: typeof COORDINATOR, id: string) => h.confirm(user, id, { services: SERVICES, coversFrom: TODAY, coversTo: UNTIL });
 
 const held = async (caseRef: string) =>
-  (await h.db.query('SELECT DISTINCT held_from::text, held_until::text FROM reservation WHERE case_ref = $1 AND NOT released', [caseRef])).rows;
+  (await h.db.query('SELECT DISTINCT held_from::text, held_until::text FROM reservation WHERE case_ref = $1 AND NOT released', [caseRef]))
+    .rows;
 
 test('a shelter confirms an anonymous offer, and its bed is reserved for exactly those days', async () => {
   await shelter('ngo-harbour');
   const { caseRef, id } = await ask();
   const [offer] = (await h.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items;
-  expect(offer).toMatchObject({ host: { urgent: false }, plannedWeeks: { from: TODAY, to: UNTIL }, answerBy: expect.stringMatching(/^2027-03-08/) });
+  expect(offer).toMatchObject({
+    host: { urgent: false },
+    plannedWeeks: { from: TODAY, to: UNTIL },
+    answerBy: expect.stringMatching(/^2027-03-08/),
+  });
   expect(offer.caseRef).toBeUndefined();
   expect(answerPage(offer, 'en')).toContain('already in United Kingdom');
   expect(answerPage(offer, 'en')).not.toMatch(/arrival|counter-offer/i);

@@ -64,7 +64,11 @@ export class NoteService {
       if (each === undefined || offer === null) throw notFound();
       if (!isAnswerable(offer)) throw new Problem('already-covered', 409, 'This partner has already answered the request.');
       if (each.need.host !== undefined)
-        throw new Problem('host-request', 409, 'A host request takes no questions or other dates. Confirm the services that you can give, or decline.');
+        throw new Problem(
+          'host-request',
+          409,
+          'A host request takes no questions or other dates. Confirm the services that you can give, or decline.',
+        );
       // It may become a promise of all that is asked now.
       if (said.kind === 'counter-offer') await refuseSuperseded(tx, this.cases, each, requestId);
       if ((await openNotes(tx, offer.offerId)) >= MOST_OPEN)

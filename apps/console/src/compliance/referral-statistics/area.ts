@@ -1,0 +1,14 @@
+import type { Area } from '../../shared/app/area.js';
+
+const LABELS = ['statistics', 'referral-mechanism', 'referral-form', 'referral-justice', 'facts'];
+
+/** For rapporteurs: figures on referrals, and the gaps of the mechanism itself. */
+export const REFERRAL_STATISTICS: Area = {
+  folder: 'referral-statistics',
+  roles: ['monitor', 'identifier', 'analyst'],
+  needsMechanism: true,
+  screens: [
+    { path: '/referral-statistics', menu: 'menu', load: () => import('./referral-statistics.js'), words: LABELS },
+    { path: '/self-assessment', menu: 'menu.assessment', load: () => import('./self-assessment.js'), words: ['referral-mechanism'] },
+  ],
+};

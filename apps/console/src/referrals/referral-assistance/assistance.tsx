@@ -1,0 +1,138 @@
+import { Alert, Text } from '@mantine/core';
+import { HOST_SERVICES } from '@safeguard/vocabulary/host-services';
+import { useTranslation } from 'react-i18next';
+import { SummaryRow } from '../../cases/case/fact-summary.js';
+import { api } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { districtsOf, regionName } from '../../shared/ui/regions.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Actions } from '../record-form/actions.js';
+import { Card } from '../record-form/card.js';
+import { optionsOf } from '../record-form/fields.js';
+import { useCommonFields } from '../referral/record-fields.js';
+import { hasRole, mayRecord } from '../referral/referral.js';
+import type { SectionProps } from '../referral/referral.js';
+
+type Requests = components['schemas']['AssistanceListView'];
+type Request = Requests['items'][number];
+
+const TONES = {
+  requested: 'waiting',
+  'partly-confirmed': 'waiting',
+  confirmed: 'success',
+  'no-partner': 'danger',
+  ended: 'neutral',
+} as const;
+
+function RequestCard({ referral, request }: SectionProps & { readonly request: Request }) {
+  const { t } = useTranslation(['referral-assistance', 'terms']);
+  const format = useFormat();
+  const { reasons } = useCommonFields();
+  const { assistanceId, number, state, from, until, services, providers, nobodyFor, urgent, region, lost } = request;
+  const providerOf = (code: Request['services'][number]): string =>
+    providers.find((provider) => provider.services.includes(code))?.name ??
+    t(state === 'ended' ? 'state.ended' : nobodyFor.includes(code) ? 'state.no-partner' : 'state.requested');
+  return (
+    <Card title={format.days(from, until)} badge={<StatusBadge tone={TONES[state]}>{t(`state.${state}`)}</StatusBadge>}>
+      <Text size="sm" c="dimmed" mb="xs">
+        {[number, urgent && t('urgent'), region !== null && regionName(region)].filter(Boolean).join(' · ')}
+      </Text>
+      {(lost || nobodyFor.length > 0) && (
+        <Alert color="orange" mb="xs">
+          {t(nobodyFor.length > 0 ? 'no-partner.hint' : 'lost.hint')}
+        </Alert>
+      )}
+      <dl className="case-summary">
+        {services.map((code) => (
+          <SummaryRow key={code} name={t(`terms:${code}`)}>
+            <bdi>{providerOf(code)}</bdi>
+          </SummaryRow>
+        ))}
+      </dl>
+      <Actions
+        referralId={referral.referralId}
+        actions={[
+          state !== 'ended' &&
+            hasRole(referral, ['counsellor']) && {
+              route: 'assistance/{assistanceId}/end',
+              title: t('end'),
+              hint: t('end.hint'),
+              params: { assistanceId },
+              fields: [reasons],
+            },
+        ]}
+      />
+    </Card>
+  );
+}
+
+function NewRequest({ referral, found: { proposal, country, sharesContact, items } }: SectionProps & { readonly found: Requests }) {
+  const { t } = useTranslation(['referral-assistance', 'terms']);
+  const regions = districtsOf(country);
+  return (
+    <Card title={t('title')}>
+      <Text size="sm">{t(hasRole(referral, ['counsellor']) ? 'intro' : 'counsellor-only')}</Text>
+      <Text size="sm">{t(sharesContact ? 'contact.shared' : 'contact.withheld')}</Text>
+      <Actions
+        referralId={referral.referralId}
+        actions={[
+          proposal !== null &&
+            mayRecord(referral, ['counsellor']) && {
+              route: 'assistance',
+              title: t('send'),
+              isPrimary: items.every(({ state }) => state === 'ended'),
+              initial: { ...proposal },
+              fields: [
+                { name: 'from', kind: 'day', label: t('from') },
+                { name: 'until', kind: 'day', label: t('until') },
+                {
+                  name: 'services',
+                  kind: 'choices',
+                  label: t('services'),
+                  options: optionsOf(HOST_SERVICES, (code) => t(`terms:${code}`)),
+                },
+                { name: 'urgent', kind: 'flag', label: t('urgent'), hint: t('urgent.hint') },
+                { name: 'children', kind: 'count', label: t('children'), isOptional: true },
+                { name: 'region', kind: 'select', label: t('region'), hint: t('region.hint'), options: regions, isOptional: true },
+                { name: 'excludedPlaces', kind: 'search', label: t('excluded'), options: regions, isOptional: true },
+              ],
+              // An empty choice is refused, and must not fall back to the usual services.
+              complete: (body) => ({ services: [], ...body }),
+            },
+        ]}
+      />
+    </Card>
+  );
+}
+
+/** Partners' answers raise no event in the browser, so a request that waits for them is fetched again. */
+const WAITING_REFRESH_MS = 10_000;
+
+export default function Assistance({ referral }: SectionProps) {
+  const found = api.useQuery(
+    'get',
+    '/api/referrals/{referralId}/assistance',
+    { params: { path: { referralId: referral.referralId } } },
+    {
+      refetchInterval: ({ state: { data } }) => data?.items.some(({ state }) => TONES[state] === 'waiting') === true && WAITING_REFRESH_MS,
+    },
+  );
+  return (
+    <Loaded query={found}>
+      {(data) => (
+        <>
+          <div className="case-cards">
+            <NewRequest referral={referral} found={data} />
+          </div>
+          <div className="case-cards">
+            {data.items.map((request) => (
+              <RequestCard key={request.assistanceId} referral={referral} request={request} />
+            ))}
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,99 @@
+import { Alert, Button, Code, Stack, Text, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
+import type { components } from '../../shared/api/schema.js';
+import { AS_IT_IS } from '../../shared/api/send-file.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Page } from '../../shared/ui/page.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { Card } from '../record-form/card.js';
+import { ReceivedPackage } from './received-package.js';
+
+type FocalPoint = components['schemas']['FocalPointView'];
+
+/** For the other side's `recipients.yaml`. */
+const registryEntryOf = ({ mechanism, title, country, signingKey, encryptionKey }: FocalPoint): string =>
+  Object.entries({
+    id: mechanism,
+    name: title,
+    country,
+    authority: true,
+    url: `${location.origin}/api/referral-deliveries`,
+    signingKey,
+    encryptionKey,
+  })
+    .map(([field, value], index) => `${index === 0 ? '-' : ' '} ${field}: ${JSON.stringify(value)}`)
+    .join('\n');
+
+function ImportFile() {
+  const { t } = useTranslation('referral-packages');
+  const [file, setFile] = useState<File | null>(null);
+  const read = api.useMutation('post', '/api/referral-packages');
+  return (
+    <Card title={t('import')}>
+      <form
+        aria-label={t('import')}
+        onSubmit={(event) => {
+          event.preventDefault();
+          read.mutate({ ...AS_IT_IS, body: file as unknown as string, headers: { 'content-type': 'application/octet-stream' } });
+        }}
+      >
+        <Stack maw={560} gap="xs">
+          <TextInput
+            type="file"
+            label={t('import.file')}
+            required
+            onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)}
+          />
+          {read.error !== null && <ProblemNotice error={read.error} isWrite />}
+          {read.isSuccess && (
+            <Alert color="green" role="status">
+              {read.data.isNew ? t('imported', { message: t(`message.${read.data.message}`) }) : t('imported.before')}
+            </Alert>
+          )}
+          <Button type="submit" size="xs" w="fit-content" loading={read.isPending}>
+            {t('import')}
+          </Button>
+        </Stack>
+      </form>
+    </Card>
+  );
+}
+
+export function Screen() {
+  const { t } = useTranslation('referral-packages');
+  const found = api.useInfiniteQuery('get', '/api/referral-packages', {}, BY_CURSOR);
+  return (
+    <Page title={t('menu')}>
+      <Loaded query={found}>
+        {({ pages }) => (
+          <>
+            {pages[0]?.items.length === 0 && <Text>{t('none')}</Text>}
+            <div className="case-cards">
+              {pages.flatMap(({ items }) => items.map((received) => <ReceivedPackage key={received.inboxId} received={received} />))}
+            </div>
+            {found.hasNextPage && (
+              <Button variant="default" w="fit-content" loading={found.isFetchingNextPage} onClick={() => void found.fetchNextPage()}>
+                {t('older')}
+              </Button>
+            )}
+            <div className="case-cards">
+              <ImportFile />
+              {pages[0]?.focalPoints.map((focalPoint) => (
+                <Card key={focalPoint.mechanism} title={t('keys', { name: focalPoint.title })}>
+                  <Text size="sm" mb="xs">
+                    {t('keys.hint')}
+                  </Text>
+                  <Code block dir="ltr" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+                    {registryEntryOf(focalPoint)}
+                  </Code>
+                </Card>
+              ))}
+            </div>
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
