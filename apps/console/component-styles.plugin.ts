@@ -7,7 +7,6 @@ import type { Plugin } from 'vite';
 const LOADED_WITH_COMPONENT = new Set([
   'Accordion',
   'ActionIcon',
-  'Badge',
   'Checkbox',
   'CheckboxCard',
   'CheckboxIndicator',

@@ -21,7 +21,10 @@ const OF_A_CASE = /\/(facts|trafficking|countries|region-names|who-travels|plann
 const OF_LATER_SCREENS = /\/(SimpleGrid|Table)(\/|\.layer)|\/wide-table\.tsx/;
 
 /** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
-const WITH_FRAME = /createLucideIcon|\/status-badge\.tsx|\/(live|shortcuts|encrypted-storage)\.ts/;
+const WITH_FRAME = [
+  /createLucideIcon|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(debounced-value|disclosure|hotkeys|window-event)\//,
+  /\/(status-badge|state-badge)\.tsx|\/(live|shortcuts|encrypted-storage|stages|due-on)\.ts/,
+];
 
 /** `WideTable` scrolls by itself. The library's own way, which each of its tables brings along, needs half of what opens above pages. */
 const plainTables: Plugin = {
@@ -44,20 +47,22 @@ const stylesLast: Plugin = {
   },
 };
 
-/** The frame is fetched with the page's own script, not after it. */
+/**
+ * The frame and the shared components are fetched with the page's own script, not after it. With the styles, the bundler's runtime and
+ * the session that makes six requests, which is as many as a browser sends at once over HTTP/1.1. A seventh would cost a round trip.
+ */
 const frameAtOnce: Plugin = {
   name: 'frame-at-once',
   transformIndexHtml: {
     order: 'post',
-    handler: (_page, { bundle = {} }) => {
-      const chunks = Object.values(bundle).filter((part) => part.type === 'chunk');
-      const frame = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(FRAME));
-      return [frame?.fileName, ...(frame?.imports ?? [])].map((file) => ({
-        tag: 'link',
-        attrs: { rel: 'modulepreload', crossorigin: true, href: `/${String(file)}` },
-        injectTo: 'head' as const,
-      }));
-    },
+    handler: (_page, { bundle = {} }) =>
+      Object.values(bundle)
+        .filter((part) => part.type === 'chunk' && ['frame', 'common'].includes(part.name))
+        .map(({ fileName }) => ({
+          tag: 'link',
+          attrs: { rel: 'modulepreload', crossorigin: true, href: `/${fileName}` },
+          injectTo: 'head' as const,
+        })),
   },
 };
 
@@ -84,17 +89,8 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             // The page's own script, and what it needs to fetch everything else at once.
-            { name: 'ahead', tags: ['$initial'], test: (id) => !/(index\.html|main\.tsx)/.test(id), priority: 4 },
-            {
-              name: 'frame',
-              test: (id) =>
-                WITH_FRAME.test(id) ||
-                /\/src\/(shell|shared\/app)\/|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(disclosure|hotkeys|window-event)\//.test(
-                  id,
-                ),
-              minShareCount: 2,
-              priority: 3,
-            },
+            { name: 'ahead', tags: ['$initial'], priority: 4 },
+            { name: 'frame', test: (id) => id.endsWith(FRAME) || WITH_FRAME.some((part) => part.test(id)), priority: 3 },
             {
               name: 'common',
               test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE, OF_LATER_SCREENS].some((later) => later.test(id)),

@@ -9,6 +9,7 @@ export const BUILT = 'dist/console';
 
 interface Chunk {
   readonly file: string;
+  readonly name?: string;
   readonly imports?: readonly string[];
   readonly css?: readonly string[];
 }
@@ -49,9 +50,10 @@ export async function firstLoadOf(role: Role, language: string): Promise<Readonl
   const screen = relative('apps/console', join(fileOf(area.folder, language), '../..', `${module}.tsx`));
   const folders = new Set(['app', 'terms', area.folder, screen.split('/')[2]]);
   const manifest = JSON.parse(readFileSync(join(BUILT, '.vite/manifest.json'), 'utf8')) as Readonly<Record<string, Chunk>>;
+  const preloaded = Object.keys(manifest).filter((key) => ['frame', 'common'].includes(manifest[key]?.name ?? ''));
   const files = new Set<string>();
   for (const chunk of [
-    ...['index.html', 'src/shell/start.tsx', 'src/alerts/alerts/notice.tsx', screen],
+    ...['index.html', ...preloaded, 'src/alerts/alerts/notice.tsx', screen],
     ...(area.guide === true ? ['src/shell/guide.tsx'] : []),
     ...(area.worksOffline === true ? ['src/partners/partner/unsent.tsx'] : []),
     ...(screen === 'src/countries/world/countries.tsx' ? ['src/countries/world/world-map.tsx'] : []),

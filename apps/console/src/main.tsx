@@ -12,5 +12,5 @@ addEventListener('pageshow', (event) => {
   if (event.persisted) location.reload();
 });
 const ahead = fetchAhead().catch(() => undefined);
-const { start } = await import('./shell/start.js');
-await start(place, ahead);
+// Not a top-level await: the frame imports from this script's file, and would wait for it forever.
+void import('./shell/start.js').then(({ start }) => start(place, ahead));
