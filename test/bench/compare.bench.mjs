@@ -3,7 +3,7 @@
  * servers, and prints the ratios. The rows are `actions`, `screen`, `throughput`, `import` and `stored`; the default is all of them.
  * `stored` compares the working tree with itself, at two database sizes.
  *
- * Sizes: COMPARE_TURNS (200) of each action, COMPARE_LOADS (5) of each screen, COMPARE_CASES (3000) complete files, COMPARE_IMPORT_ROWS
+ * Sizes: COMPARE_TURNS (100) of each action, COMPARE_LOADS (5) of each screen, COMPARE_CASES (2000) complete files, COMPARE_IMPORT_ROWS
  * (20000), COMPARE_STORED (100000). COMPARE_WITH replaces the first argument. COMPARE_STATEMENTS=20 lists the slowest SQL of each row.
  */
 import { chromium as browsers } from 'playwright-core';
@@ -19,9 +19,9 @@ import { printStatements, resetStatements, STATEMENT_STATISTICS } from './statem
 import { storeCopies } from './stored-cases.mjs';
 
 const size = (name, usual) => Number(process.env[`COMPARE_${name}`] ?? usual);
-const turns = size('TURNS', 200);
+const turns = size('TURNS', 100);
 const loads = size('LOADS', 5);
-const cases = size('CASES', 3_000);
+const cases = size('CASES', 2_000);
 const importRows = size('IMPORT_ROWS', 20_000);
 const stored = size('STORED', 100_000);
 const statements = size('STATEMENTS', 0);
