@@ -52,7 +52,7 @@ export default {
           '^apps/[^/]+/src/[^/]+/(?!.*\\.(controller|consumer|service|queries|entity|module|config|worker|client|command)\\.ts$)',
           '^libs/(contracts|pages|rules|values)/',
           '^node:',
-          '^node_modules/(yaml|ajv|transliteration|iso-3166|fastest-levenshtein)/',
+          '^node_modules/(yaml|ajv|jose|transliteration|iso-3166|fastest-levenshtein)/',
           '^(crypto|fs|path|url|stream|buffer|util|zlib|events)',
         ],
       },

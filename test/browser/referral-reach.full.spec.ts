@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { Tally } from '../../apps/intake/src/referral/statistics/tables.js';
+import { Tally } from '../../apps/intake/src/referral/statistics/tally.service.js';
 import { open } from '../../apps/intake/src/referral/transnational/envelope.js';
 import { BRIDGE, packageFromBridge } from '../../apps/intake/test/foreign-focal-point.js';
 import { barriers, ConsoleInBrowser } from './browser.js';
@@ -22,6 +22,11 @@ afterEach(() => expect(consoles.complained()).toEqual([]));
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
+async function look(page: Page, _name: string): Promise<void> {
+  await page.screenshot({ path: `/tmp/rs/reach-shots/${_name}.png`, fullPage: true });
+  expect(await barriers(page)).toEqual([]);
+}
+
 async function saved(page: Page, button: string): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
   return readFileSync(await download.path(), 'utf8');
@@ -31,7 +36,7 @@ test('a counsellor requests assistance, and the confirming shelter reads the nam
   const counsellor = await consoles.at('konrad.counsellor', `${file}/assistance`);
   await press(counsellor, 'Request assistance');
   await counsellor.getByRole('checkbox', { name: 'Urgent' }).check();
-  expect(await barriers(counsellor)).toEqual([]);
+  await look(counsellor, 'ask');
   await press(counsellor, 'Save');
   await counsellor.getByText(/^SR-\d+/).waitFor();
 
@@ -40,10 +45,10 @@ test('a counsellor requests assistance, and the confirming shelter reads the nam
   await press(shelter, 'Confirm all services');
   await shelter.getByRole('button', { name: 'Show name and contact' }).waitFor();
   await counsellor.getByText('Confirmed', { exact: true }).waitFor();
-  expect(await barriers(counsellor)).toEqual([]);
+  await look(counsellor, 'confirmed');
   await press(shelter, 'Show name and contact');
   await shelter.getByText('Ilinca Exemplu').waitFor();
-  expect(await barriers(shelter)).toEqual([]);
+  await look(shelter, 'shelter');
 });
 
 test('an identifier sends the parts that the person chose, as a file that only the recipient reads', async () => {
@@ -58,14 +63,10 @@ test('an identifier sends the parts that the person chose, as a file that only t
   await press(identifier, 'Save');
   const envelope = JSON.parse(await saved(identifier, 'Package: save as a file'));
   await identifier.getByText('Package saved as a file').waitFor();
-  expect(await barriers(identifier)).toEqual([]);
+  await look(identifier, 'abroad');
   const { focalPoints } = (await consoles.mesh.get('ida.identifier', '/api/referral-packages')).body;
   const { body } = await open(envelope, [BRIDGE], focalPoints, consoles.mesh.clock.now());
-  expect(body['referral']).toEqual({
-    con_Consent: true,
-    ageGroup: 'adult',
-    identity: expect.objectContaining({ prs_FirstName: 'Ilinca' }),
-  });
+  expect(body['referral']).toEqual({ con_Consent: true, ageGroup: 'adult', identity: expect.objectContaining({ prs_FirstName: 'Ilinca' }) });
 });
 
 test('an identifier imports a package, accepts it and reaches the new file', async () => {
@@ -82,7 +83,7 @@ test('an identifier imports a package, accepts it and reaches the new file', asy
   await press(page, 'Import a file');
   await press(page, 'Read the package');
   await page.getByText('Nino Magaliti').waitFor();
-  expect(await barriers(page)).toEqual([]);
+  await look(page, 'inbox');
   await press(page, 'Accept and open a referral');
   const { body } = await open(JSON.parse(await saved(page, 'Answer: save as a file')), [BRIDGE], focalPoints, mesh.clock.now());
   expect(body).toEqual({ answer: 'accepted' });
@@ -101,16 +102,14 @@ test('a rapporteur downloads the tables and reads the gap report', async () => {
       ['protection', 'reflection'],
       ['amounts', 'GEL.awarded', 100_050],
     ]);
-  await consoles.mesh.rows('intake', `INSERT INTO referral_figures VALUES ('ge', '2019', $1, now())`, [
-    JSON.stringify(tally.published('year')),
-  ]);
+  await consoles.mesh.rows('intake', `INSERT INTO referral_figures VALUES ('ge', '2019', $1, now())`, [JSON.stringify(tally.published('year'))]);
   const page = await consoles.at('mona.monitor', '/referral-statistics');
   const csv = await saved(page, 'Download all tables as CSV');
-  expect(await barriers(page)).toEqual([]);
+  await look(page, 'statistics');
   for (const row of ['citizenship,Moldova,6', 'gender,Male,suppressed', '(GEL),Amount awarded,11005.5']) expect(csv).toContain(row);
 
   const report = await consoles.at('mona.monitor', '/self-assessment');
   await report.getByRole('region', { name: 'Georgia: In place' }).getByText('May NGOs refer a person?').waitFor();
   await report.emulateMedia({ media: 'print' });
-  expect(await barriers(report)).toEqual([]);
+  await look(report, 'assessment');
 });

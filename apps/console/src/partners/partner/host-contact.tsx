@@ -2,7 +2,6 @@ import { Button, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { KnownPerson } from '../../cases/oversight/known-person.js';
-import type { Known } from '../../cases/oversight/known-person.js';
 import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
@@ -12,7 +11,7 @@ interface Props {
 
 function Contact({ assistanceId }: Props) {
   const found = api.useQuery('get', '/api/assistance/{assistanceId}/contact', { params: { path: { assistanceId } } }, { gcTime: 0 });
-  return <Loaded query={found}>{({ person }) => <KnownPerson known={person as Known} />}</Loaded>;
+  return <Loaded query={found}>{({ person }) => <KnownPerson known={person} />}</Loaded>;
 }
 
 /** Name and contact of a person assisted in the host country. They are fetched on request, because each access is logged. */

@@ -16,6 +16,7 @@ import {
   startWithMechanisms,
   WHY,
 } from '../../../test/referral-setup.js';
+import type { AssistanceListView } from './assistance.dto.js';
 
 const COUNSELLOR = 'konrad.counsellor';
 const SHELTER = 'hana.coordinator';
@@ -30,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(() => intake.clock.moveTo(new Date('2027-05-10T09:00:00Z')));
 
-const listOf = async (id: string, user = COUNSELLOR) => bodyOf<any>(await intake.get(user, `/api/referrals/${id}/assistance`));
+const listOf = async (id: string, user = COUNSELLOR) => bodyOf<AssistanceListView>(await intake.get(user, `/api/referrals/${id}/assistance`));
 const contact = (user: string, assistanceId: string) => intake.get(user, `/api/assistance/${assistanceId}/contact`);
 
 async function requested(form: object = {}) {

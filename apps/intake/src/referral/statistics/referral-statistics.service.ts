@@ -11,8 +11,8 @@ import { periodsOver } from './periods.js';
 import type { Period } from './periods.js';
 import { ReferralFigures } from './referral-figures.entity.js';
 import { eventsIn, referralsIn } from './referral-statistics.queries.js';
-import { Tally } from './tables.js';
 import type { Table } from './tables.js';
+import { Tally } from './tally.service.js';
 
 const PAGE = 500;
 

@@ -1,5 +1,6 @@
 import type { ActingIntake } from '../../../test/acting-intake.js';
 import { bodyOf, decide, invite, record, refer, startWithMechanisms } from '../../../test/referral-setup.js';
+import type { ReferralStatisticsView, SelfAssessmentListView } from './referral-statistics.dto.js';
 import { ReferralStatistics } from './referral-statistics.service.js';
 import { ReferralStatisticsWorker } from './referral-statistics.worker.js';
 
@@ -17,7 +18,7 @@ const five = <T>(work: () => Promise<T>): Promise<T[]> => Promise.all([1, 2, 3, 
 
 async function published(period: string) {
   await intake.app.get(ReferralStatistics).countPeriods();
-  const { items } = bodyOf<any>(await intake.get('mona.monitor', '/api/referral-statistics'));
+  const { items } = bodyOf<ReferralStatisticsView>(await intake.get('mona.monitor', '/api/referral-statistics'));
   const { tables } = items.find((each) => each.mechanism === 'gb' && each.period === period);
   return Object.fromEntries(
     tables.map(({ id, total, rows }) => [id, { total, ...Object.fromEntries(rows.map(({ code, value }) => [code, value])) }]),
@@ -68,7 +69,7 @@ test('each period is counted once, from what was recorded by its end', async () 
 });
 
 test('the self-assessment computes five answers from each description and leaves the others unknown', async () => {
-  const { items } = bodyOf<any>(await intake.get('mona.monitor', '/api/referral-statistics/self-assessment'));
+  const { items } = bodyOf<SelfAssessmentListView>(await intake.get('mona.monitor', '/api/referral-statistics/self-assessment'));
   const questionsOf = (id: string) => items.find(({ mechanism }) => mechanism === id).questions;
   const computed = (id: string) => [1, 2, 3, 4, 16].map((number) => questionsOf(id)[number - 1].answer).join(' ');
   expect(['gb', 'ge'].map(computed)).toEqual(['yes yes yes yes yes', 'yes yes yes unknown unknown']);

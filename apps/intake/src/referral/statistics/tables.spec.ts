@@ -1,5 +1,5 @@
 import { periodsOver } from './periods.js';
-import { Tally } from './tables.js';
+import { Tally } from './tally.service.js';
 import type { Observation } from './tables.js';
 
 function tableOf(period: 'quarter' | 'year', ...groups: [persons: number, ...Observation[]][]) {

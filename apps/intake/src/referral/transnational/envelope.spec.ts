@@ -1,5 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { open, seal } from './envelope.js';
+import type { RefusedEnvelope } from './envelope.js';
 import { keysFrom } from './package-keys.js';
 
 const [north, south, other] = [1, 2, 3].map(() => keysFrom(() => randomBytes(32)));
@@ -10,7 +11,7 @@ const message = { packageId: randomUUID(), issuedAt, expiresAt, body: { name: 'Z
 const faultOf = (envelope: unknown, now = issuedAt) =>
   open(envelope, [south], [north], now).then(
     () => 'opened',
-    (error) => error.fault,
+    (error: unknown) => (error as RefusedEnvelope).fault,
   );
 
 test('only the recipient reads the message, until it expires', async () => {

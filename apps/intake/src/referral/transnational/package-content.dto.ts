@@ -9,7 +9,7 @@ import {
 } from '@safeguard/contracts';
 import { ArrayMaxSize, ArrayUnique, Equals, IsArray, IsInt, Matches, Max, Min } from 'class-validator';
 import { Day, Field, Flag, OneOf, OPTIONAL, Part, Parts, SomeOf, Text } from '../fields.dto.js';
-import { STANDARD_GENDERS, STANDARD_STATUSES } from './package-content.js';
+import { STANDARD_GENDERS, STANDARD_STATUSES } from './package-format.js';
 
 /* These classes check the content of a received package, and describe it in the API. */
 

@@ -1,5 +1,5 @@
 import { standardExploitationTypes } from '@safeguard/contracts';
-import type { AgeGroup, ClaimRoute, ClaimState, PackagePart, ReferralExploitationType, ServiceCode, Urgency } from '@safeguard/contracts';
+import type { PackagePart } from '@safeguard/contracts';
 import type { Identity } from '../../vault/identity-vault/sealed-values.js';
 import { assistanceOf } from '../assistance/assistance.js';
 import { personOf } from '../file/person.js';
@@ -7,63 +7,8 @@ import type { ReferralFile } from '../file/referral-file.js';
 import type { ReferralFormDto } from '../form/referral-form.dto.js';
 import { identificationOf } from '../identification/identification.js';
 import { claimsOf } from '../justice/claims.js';
-
-/* Fields with a prefix, and their values, are those of the Human Trafficking Case Data Standard 2.0. */
-export const STANDARD_GENDERS = {
-  feminine: 'Feminine',
-  masculine: 'Masculine',
-  'trans-feminine': 'TransgenderFeminine',
-  'trans-masculine': 'TransgenderMasculine',
-  'non-conforming': 'NonConforming',
-} as const;
-export const STANDARD_STATUSES = {
-  referred: 'PossibleVictimOfTrafficking',
-  'reasonable-grounds': 'PossibleVictimOfTrafficking',
-  confirmed: 'ActualVictimOfTrafficking',
-  refused: 'NotAVictimOfTrafficking',
-} as const;
-
-type Gender = keyof typeof STANDARD_GENDERS;
-type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
-
-/** What a recipient reads. Other installations parse it, so add fields and never rename one. */
-export interface PackageContent {
-  readonly con_Consent: true;
-  readonly ageGroup: AgeGroup;
-  readonly identity?: Optional<{
-    prs_FirstName: string;
-    prs_SecondName: string;
-    fullName: string;
-    prs_Birthdate: string;
-    prs_Gender: (typeof STANDARD_GENDERS)[Gender];
-    prs_Citizenship: readonly string[];
-    prs_MobilePhone: string;
-    prs_Email: string;
-    safeContact: string;
-  }>;
-  readonly status?: Optional<{
-    vic_TraffickingStatus: (typeof STANDARD_STATUSES)[keyof typeof STANDARD_STATUSES];
-    vic_TypeOfExploitation: readonly ReferralExploitationType[];
-  }>;
-  readonly needs?: Optional<{
-    prs_PrimaryLanguage: string;
-    interpreterNeeded: boolean;
-    dependants: number;
-    urgency: readonly Urgency[];
-    services: readonly ServiceCode[];
-  }>;
-  readonly claims?: readonly ({
-    readonly route: ClaimRoute;
-    readonly country: string;
-    readonly state: ClaimState;
-    readonly currency: string;
-  } & Optional<{
-    limitationDate: string;
-    amountClaimed: number;
-    amountAwarded: number;
-    amountPaid: number;
-  }>)[];
-}
+import { STANDARD_GENDERS, STANDARD_STATUSES } from './package-format.js';
+import type { Gender, PackageContent } from './package-format.js';
 
 /** Without what is unknown, as JSON would carry it. */
 const compact = <T>(value: T): T => JSON.parse(JSON.stringify(value, (_, each: unknown) => each ?? undefined)) as T;

@@ -12,7 +12,7 @@ import { deliver } from './delivery.client.js';
 import { FocalPoints } from './focal-points.service.js';
 import { packageSettled } from './package-alerts.js';
 import { formOf } from './package-content.js';
-import type { PackageContent } from './package-content.js';
+import type { PackageContent } from './package-format.js';
 import type { PackageAnswer, PackageChannel } from './package-kinds.js';
 import { contentIn } from './package-receipt.service.js';
 import type { AnswerDeliveryView, OpenedPackageView, ReceivedPackageListView, ReceivedPackageView } from './package.dto.js';

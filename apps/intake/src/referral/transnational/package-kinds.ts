@@ -1,7 +1,7 @@
 import type { PackagePart } from '@safeguard/contracts';
 import { CASEWORKERS, CASEWORKERS_AND_MONITOR, PERSONS_SIDE } from '../record/record-kind.js';
 import type { KindsOf, Reasons } from '../record/record-kind.js';
-import type { PackageContent } from './package-content.js';
+import type { PackageContent } from './package-format.js';
 
 export const PACKAGE_ANSWERS = ['accepted', 'declined'] as const;
 export const PACKAGE_CHANNELS = ['api', 'file'] as const;

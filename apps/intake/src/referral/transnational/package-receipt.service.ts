@@ -16,7 +16,7 @@ import type { FocalPoint } from './focal-points.service.js';
 import { packageReceived, packageSettled } from './package-alerts.js';
 import { PackageContentDto } from './package-content.dto.js';
 import { formOf } from './package-content.js';
-import type { PackageContent } from './package-content.js';
+import type { PackageContent } from './package-format.js';
 import { PACKAGE_ANSWERS } from './package-kinds.js';
 import type { PackageAnswer } from './package-kinds.js';
 import type { PackageReceiptView } from './package.dto.js';

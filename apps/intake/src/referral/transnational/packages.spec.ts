@@ -18,8 +18,10 @@ import {
   WHY,
 } from '../../../test/referral-setup.js';
 import { seal } from './envelope.js';
+import type { Envelope } from './envelope.js';
 import { PackageInbox } from './package-inbox.service.js';
 import { keysFrom } from './package-keys.js';
+import type { OpenedPackageView, PackageListView, ReceivedPackageListView, ReceivedPackageView } from './package.dto.js';
 import { loadRecipients } from './recipients.loader.js';
 
 const IDA = 'ida.identifier';
@@ -39,7 +41,7 @@ async function install(mechanism: object) {
   const folder = mkdtempSync(join(root, 'folder-'));
   writeFileSync(join(folder, 'installation.yaml'), JSON.stringify({ mechanisms: [mechanism] }));
   const intake = await ActingIntake.start({ INTAKE_REFERRAL_FOLDER: folder });
-  const [{ signingKey, encryptionKey, country }] = bodyOf<any>(await intake.get(IDA, INBOX)).focalPoints;
+  const [{ signingKey, encryptionKey, country }] = bodyOf<ReceivedPackageListView>(await intake.get(IDA, INBOX)).focalPoints;
   const entry = { signingKey, encryptionKey, country, authority: true, url: `${await intake.app.getUrl()}/api/referral-deliveries` };
   return {
     intake,
@@ -81,14 +83,14 @@ async function consenting(form: object = {}, consent: object = {}): Promise<stri
 const create = (id: string, parts = ALL, recipient = 'fund') => attempt(britain, IDA, id, 'packages', { recipient, parts });
 const deliver = (id: string, packageId: string, channel: string) =>
   attempt(britain, IDA, id, `packages/${packageId}/deliveries`, { channel });
-const logOf = async (id: string, user = IDA, intake = britain) => bodyOf<any>(await intake.get(user, `/api/referrals/${id}/packages`));
+const logOf = async (id: string, user = IDA, intake = britain) => bodyOf<PackageListView>(await intake.get(user, `/api/referrals/${id}/packages`));
 const inboxEntry = async (packageId: string) =>
-  bodyOf<any>(await georgia.get(IDA, INBOX)).items.find((each) => each.packageId === packageId);
+  bodyOf<ReceivedPackageListView>(await georgia.get(IDA, INBOX)).items.find((each) => each.packageId === packageId);
 const answer = (inboxId: string, given: string) => georgia.post(IDA, `${INBOX}/${inboxId}/answer`, { answer: given });
 
 async function exported(id: string, parts = ALL, recipient = 'fund') {
   const { recordId: packageId } = bodyOf(await create(id, parts, recipient));
-  return { packageId, envelope: bodyOf<any>(await deliver(id, packageId, 'file')).envelope };
+  return { packageId, envelope: bodyOf<{ envelope: Envelope }>(await deliver(id, packageId, 'file')).envelope };
 }
 
 const importFile = async (intake: ActingIntake, content: Buffer | object) =>
@@ -99,7 +101,7 @@ const importFile = async (intake: ActingIntake, content: Buffer | object) =>
 
 const stored = async () =>
   (
-    await georgia.outside.query(
+    await georgia.outside.query<{ files: number; packages: number }>(
       'SELECT (SELECT count(*) FROM referral)::int AS files, (SELECT count(*) FROM referral_package)::int AS packages',
     )
   ).rows[0];
@@ -127,7 +129,7 @@ test('a package opens exactly one file, however often it is sent and accepted', 
   expect(refusalOf(await create(id))).toBe('409 package-state');
 
   const { inboxId } = await inboxEntry(packageId);
-  const { content } = bodyOf<any>(await georgia.get(IDA, `${INBOX}/${inboxId}`));
+  const { content } = bodyOf<OpenedPackageView>(await georgia.get(IDA, `${INBOX}/${inboxId}`));
   expect(content).toMatchObject({
     identity: { prs_FirstName: 'Thị Canary', prs_Gender: 'Feminine' },
     status: { vic_TypeOfExploitation: ['Other'] },
@@ -137,7 +139,7 @@ test('a package opens exactly one file, however often it is sent and accepted', 
   expect((await georgia.get(outsider, `${INBOX}/${inboxId}`)).status).toBe(404);
 
   const answers = await Promise.all([answer(inboxId, 'accepted'), answer(inboxId, 'accepted')]);
-  const [referralId, again] = answers.map((each) => bodyOf<any>(each).referralId);
+  const [referralId, again] = answers.map((each) => bodyOf<ReceivedPackageView>(each).referralId);
   expect(again).toBe(referralId);
   await deliver(id, packageId, 'api');
   expect(await stored()).toEqual({ files: before.files + 1, packages: before.packages + 1 });
@@ -205,7 +207,7 @@ test('sending needs consent to the recipient and the parts; an origin authority 
   expect(await obstacles(ALL)).toEqual(['part-not-chosen']);
   const { packageId, envelope } = await exported(id, ['needs']);
   await importFile(georgia, envelope);
-  const { content } = bodyOf<any>(await georgia.get(IDA, `${INBOX}/${(await inboxEntry(packageId)).inboxId}`));
+  const { content } = bodyOf<OpenedPackageView>(await georgia.get(IDA, `${INBOX}/${(await inboxEntry(packageId)).inboxId}`));
   expect(Object.keys(content).toSorted()).toEqual(['ageGroup', 'con_Consent', 'needs']);
 
   await record(britain, LAWYER, id, 'consents', { code: 'CN-10', given: false });
@@ -230,7 +232,7 @@ test('the sender is alerted when a package is declined or expires, and its conte
   for (const { envelope } of [first, second]) await importFile(georgia, envelope);
   const { inboxId } = await inboxEntry(first.packageId);
   bodyOf(await answer(inboxId, 'declined'));
-  const reply = bodyOf<any>(await georgia.post(IDA, `${INBOX}/${inboxId}/deliveries`, { channel: 'file' })).envelope;
+  const reply = bodyOf<{ envelope: Envelope }>(await georgia.post(IDA, `${INBOX}/${inboxId}/deliveries`, { channel: 'file' })).envelope;
   expect((await importFile(britain, reply)).body).toMatchObject({ message: 'answer', isNew: true });
   expect(await activeAlerts(britain, declined)).toContain(`AL-57:package-declined.${first.packageId}`);
 
