@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSyn
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { baselineEvidence, baselineFacts, baselineWindow, until } from '@safeguard/testing';
+import { baselineEvidence, baselineFacts, baselineWindow, Browser, until } from '@safeguard/testing';
 import pg from 'pg';
 import { writeArchive } from '../../apps/cli/src/backup/archive.store.js';
 import { readBackupKey } from '../../apps/cli/src/backup/backup-key.store.js';
@@ -103,6 +103,20 @@ describe('backup and restore', () => {
     expect(tokensBefore).not.toEqual([]);
   });
 
+  test('every service has signed audit entries before the backup', async () => {
+    const browser = new Browser();
+    const { url } = await browser.navigate(`${system.address}/auth/sign-in?issuer=demonstration`);
+    const chosen = await browser.open(url, { method: 'POST', body: new URLSearchParams({ user: 'olga.officer' }) });
+    await browser.navigate(chosen.headers.get('location') ?? '');
+    await call('mona.monitor', 'subscriptions', { channel: 'email', address: 'mona@monitors.invalid' });
+    await call('olga.officer', 'invitations', { roles: ['representative'], organisation: 'law-firm', caseRef: stored.caseRef, email: 'lea@law.invalid' });
+    for (const service of LOGS) {
+      const database = system.databaseUrl(`safeguard_${service.replaceAll('-', '_')}`);
+      const newest = async () => (await rows(database, 'SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1')).at(0);
+      writeFileSync(join(outside, `${service}.checkpoint`), (await until(newest, 15_000, `a checkpoint of ${service}`)).note);
+    }
+  });
+
   test('a backup of a running installation is taken while cases are registered', async () => {
     const backup = command(system.folder, ['backup', outside]);
     const progress = { hasEnded: false };
@@ -167,10 +181,9 @@ describe('backup and restore', () => {
     expect((await call('olga.officer', `returns/${caseRef}/identity-matches`)).items).toMatchObject([{ otherCaseRef: stored.caseRef }]);
   });
 
-  test.each(LOGS)('the audit log of %s verifies', async (service) => {
-    const { keys } = await call('mona.monitor', `audit/${service}/checkpoints`);
-    const database = system.databaseUrl(`safeguard_${service.replaceAll('-', '_')}`);
-    expect(await command(restored, ['audit', 'verify', '--database', database, '--key', keys[0]])).toMatchObject({ status: 0 });
+  test.each(LOGS)('the audit log of %s verifies, and extends a checkpoint from before the backup', async (service) => {
+    const verify = ['audit', 'verify', '--service', service, '--kept', join(outside, `${service}.checkpoint`)];
+    expect(await command(restored, verify)).toEqual(succeeded('1 kept checkpoints'));
   });
 
   test('a stopped installation is backed up with the same key, and expired key archives are deleted', async () => {
