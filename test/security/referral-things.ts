@@ -76,6 +76,6 @@ export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
     [/\/referral-drafts\/\{|^GET \/api\/referral-drafts$/, { of: ofReferrer, at: { draftId } }],
     [/\/referral-receipts/, { of: ofReferrer, at: { referralId: second } }],
     [/^(GET \/api\/referrals|POST \/api\/referrals\/search|GET \/api\/referral-matches)$/, { ...file, at: { referralId } }],
-    [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId, recordId } }],
+    [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId, recordId, language: 'en' } }],
   ];
 }
