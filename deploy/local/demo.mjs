@@ -1,10 +1,13 @@
 /**
  * `npm run demo`: takes two invented cases (demo-cases.json) through the public API and describes each step. One is approved; the other
  * is blocked and refused. A second run on the same day continues them, because each has a file number and each write an idempotency key.
+ * Then it tells the story of a new referral (apps/demonstration).
  */
 import './build/check-node.mjs';
+import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { pause } from './runtime/processes.mjs';
 import { paint, say } from './runtime/progress.mjs';
 import { demoToken, NoDemonstration, runningMesh } from './runtime/running-system.mjs';
@@ -236,6 +239,12 @@ async function tellAlerts(mesh) {
   for (const { code, severity } of items.slice(0, 6)) detail(`${severity.padEnd(9)}${ALERTS[`alert.${code}`]}`);
 }
 
+function playReferral({ address, issuer }) {
+  const program = fileURLToPath(new URL('../../dist/apps/demonstration/src/story.command.js', import.meta.url));
+  if (!existsSync(program)) return tell('This story needs a build. Run npm run build, then npm run demo again.');
+  if (spawnSync(process.execPath, [program, address, issuer], { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
+}
+
 async function main() {
   const mesh = runningMesh();
   title('Return Safeguard: from registration to decision, with invented cases');
@@ -245,7 +254,9 @@ async function main() {
     tell(demoCase.story);
     await (demoCase.ends === 'approved' ? playApproval : playRefusal)(mesh, demoCase);
   }
-  title(`${cases.length + 1}. Alerts`);
+  title(`${cases.length + 1}. A referral stops a removal`);
+  playReferral(mesh);
+  title(`${cases.length + 2}. Alerts`);
   await tellAlerts(mesh);
   say();
 }

@@ -16,7 +16,8 @@ const CODES = new Set(
   `accounts officer deputy responsible userId onBehalfOf key code codes relation ageBand gender country fromCountry toCountry toRegion regions region premises place currency
    destinationCountry destinationRegion destinationAdmission travelFitness bestInterestsOutcome childHeard state dimension noteId evidenceIds persons
    safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
-   about applies met condition nonce referenceEnd dated until questions organisation line`.split(/\s+/),
+   about applies met condition nonce referenceEnd dated until questions organisation line
+   kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces`.split(/\s+/),
 );
 
 function freeIn(schema: Schema, name = '', above: readonly Schema[] = []): string[] {

@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
+import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
+import { ReferralsLoader } from '../../apps/demonstration/src/referrals.loader.js';
 import { baselineCase, caseOf, changedByTwo, dayFrom, ready, readyHigh, registered, requestFor } from '../e2e/cases.js';
 import { recordsWithGeneratedDestinations } from '../e2e/ctdc.js';
 import type { Answer, Mesh } from '../e2e/mesh.js';
@@ -190,6 +192,23 @@ export async function rarities(mesh: Mesh): Promise<Examples> {
   return { proposed: caseRef };
 }
 
+/** The demonstration's referrals, a return that one of them holds, and a draft. */
+async function referrals(mesh: Mesh): Promise<Examples> {
+  const api = new PublicApi(mesh.address, mesh.signInIssuer);
+  const { ids, failures } = await new ReferralsLoader(api, () => mesh.clock.now()).load();
+  expect(failures).toEqual([]);
+  const [referral = '', matched = '', child = '', contested = ''] = ids;
+  const file = (id: string) => api.get<Answer['body']>('ida.identifier', `/api/referrals/${id}`);
+  const { names, birthDate } = (await file(matched)).person.identity;
+  const facts = { returnBasis: 'forced', destinationCountry: 'NG', gender: 'masculine', nationalities: ['NG'] };
+  const held = await registered(mesh, { facts, persons: [{ identity: { names, birthDate } }] });
+  await until(async () => (await caseOf(mesh, held)).body.halts.includes('referral'));
+  const form = { ageGroup: 'adult', identity: { names: [{ full: 'Sabina Oltrevan' }] } };
+  const { draftId } = await api.post<{ draftId: string }>('fiona.responder', '/api/referral-drafts', { form }, 'draft');
+  const decision = (await file(referral)).steps.at(-1).decisionId;
+  return { referral, matched, child, contested, held, decision, draft: draftId };
+}
+
 /** Makes what is not there by itself, around a case that exists: whoever stands by its person is let in. */
 export async function examples(mesh: Mesh, caseRef: string): Promise<Examples> {
   for (const [user, role] of Object.entries(STAND_BY)) {
@@ -220,5 +239,6 @@ export async function examples(mesh: Mesh, caseRef: string): Promise<Examples> {
     ...cases,
     ...read,
     ...matched,
+    ...(await referrals(mesh)),
   };
 }

@@ -5,6 +5,7 @@ import { letTimePass } from './past.js';
 import { accessibilityChecks } from './roles/accessibility.js';
 import { analystJourneys } from './roles/analyst.js';
 import { participantJourneys } from './roles/case-participants.js';
+import { firstResponderJourneys } from './roles/first-responder.js';
 import { importJourneys } from './roles/imports.js';
 import { liaisonJourneys } from './roles/liaison.js';
 import { monitorJourneys } from './roles/monitor.js';
@@ -45,5 +46,6 @@ if (FULL_RUN) {
   describe('statistics', () => statisticsJourneys(scene));
 }
 describe('officers', () => officerJourneys(scene));
+describe('first responders', () => firstResponderJourneys(scene));
 describe('imports', () => importJourneys(scene));
 describe('accessibility', () => accessibilityChecks(scene));

@@ -172,10 +172,11 @@ describe('npm start', () => {
     expect(told(/(\S+) approves revision/g)).toEqual(['olga.officer']);
     expect(told(/tries to approve it: (\d+ \S+)\./g)).toEqual(Array(2).fill('409 /problems/not-cleared'));
     expect(told(/(\S+) refuses it/g)).toEqual(['omar.officer']);
+    expect(stdout).toMatch(/The return is held\.[^]*identificationStatus: confirmed, reflectionStatus: running/);
     // They are two people: the refusal of one halts nobody else.
     const headers = { authorization: `Bearer ${await system.token('olga.officer')}` };
     const { items } = (await (await fetch(`${system.address}/api/returns`, { headers })).json()) as { items: { state: string }[] };
-    expect(items.map(({ state }) => state)).toEqual(['refused', 'approved']);
+    expect(items.map(({ state }) => state)).toEqual(['blocked', 'refused', 'approved']);
   });
 
   test('the letter to a partner without an account is kept, and the terminal says where', async () => {

@@ -3,17 +3,24 @@ import { readFileSync } from 'node:fs';
 import { CasesLoader } from './cases.loader.js';
 import { INVENTED_CASES } from './invented-cases.js';
 import { PublicApi } from './public-api.client.js';
+import { ReferralsLoader } from './referrals.loader.js';
 import type { Baseline } from './registration.js';
 
 const [address = '', issuer = '', file = ''] = process.argv.slice(2);
 const { baseline } = JSON.parse(readFileSync(file, 'utf8')) as { baseline: Baseline };
 const say = (line: string): boolean => process.stdout.write(`${line}\n`);
 
+const api = new PublicApi(address, issuer);
+// eslint-disable-next-line no-restricted-syntax -- a client of the API, with no service's clock
+const now = (): Date => new Date();
+
 try {
-  // eslint-disable-next-line no-restricted-syntax -- a client of the API, with no service's clock
-  const failures = await new CasesLoader(new PublicApi(address, issuer), baseline, () => new Date()).load();
+  const failures = await new CasesLoader(api, baseline, now).load();
   for (const failure of failures) say(`An invented case did not reach its stage. ${failure}`);
   say(`${String(INVENTED_CASES.length - failures.length)} invented cases are loaded.`);
+  const referrals = await new ReferralsLoader(api, now).load();
+  for (const failure of referrals.failures) say(`An invented referral was not loaded. ${failure}`);
+  if (referrals.ids.length > 0) say(`${String(referrals.ids.length)} invented referrals are loaded.`);
 } catch (error) {
   say(`Loading the invented cases was interrupted, and resumes at the next start: ${(error as Error).message}`);
   process.exitCode = 1;

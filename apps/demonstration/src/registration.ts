@@ -11,10 +11,14 @@ export const FILE_SYSTEM = 'demonstration';
 
 const DAY_MS = 86_400_000;
 
+export const dayFrom = (now: Date, offset: number): string => new Date(now.getTime() + offset * DAY_MS).toISOString().slice(0, 10);
+
+export const birthDateOf = ({ age, travelIn }: InventedCase, now: Date): string => dayFrom(now, -366 * age - 5 * travelIn);
+
 /** The body that registers an invented case. `number` is its file number, and dates count from `now`. */
 export function registrationOf(invented: InventedCase, number: string, baseline: Baseline, now: Date): object {
-  const { name, age, facts, goal, travelIn, isNew = false, without = [] } = invented;
-  const day = (offset: number): string => new Date(now.getTime() + offset * DAY_MS).toISOString().slice(0, 10);
+  const { name, facts, goal, travelIn, isNew = false, without = [] } = invented;
+  const day = (offset: number): string => dayFrom(now, offset);
   const [given, family] = name.split(' ');
   const names = [{ given, family }];
   const externalReferences = [{ system: FILE_SYSTEM, number }];
@@ -22,7 +26,7 @@ export function registrationOf(invented: InventedCase, number: string, baseline:
   if (goal === 'draft') return { draft: true, facts, persons: [{ role: 'principal', identity: { names } }], externalReferences };
   return {
     facts: isNew ? { returnBasis: 'assisted-voluntary', ...facts } : { ...baseline.facts, ...facts },
-    persons: [{ role: 'principal', identity: { names, birthDate: day(-366 * age - 5 * travelIn) } }],
+    persons: [{ role: 'principal', identity: { names, birthDate: birthDateOf(invented, now) } }],
     evidence: baseline.evidence
       .filter(({ kind }) => !isNew && !without.includes(kind))
       .map(({ kind, issuerRole, daysAgo, validDays }, index) => ({
