@@ -66,7 +66,11 @@ test('an identifier sends the parts that the person chose, as a file that only t
   await look(identifier, 'abroad');
   const { focalPoints } = (await consoles.mesh.get('ida.identifier', '/api/referral-packages')).body;
   const { body } = await open(envelope, [BRIDGE], focalPoints, consoles.mesh.clock.now());
-  expect(body['referral']).toEqual({ con_Consent: true, ageGroup: 'adult', identity: expect.objectContaining({ prs_FirstName: 'Ilinca' }) });
+  expect(body['referral']).toEqual({
+    con_Consent: true,
+    ageGroup: 'adult',
+    identity: expect.objectContaining({ prs_FirstName: 'Ilinca' }),
+  });
 });
 
 test('an identifier imports a package, accepts it and reaches the new file', async () => {
@@ -102,7 +106,9 @@ test('a rapporteur downloads the tables and reads the gap report', async () => {
       ['protection', 'reflection'],
       ['amounts', 'GEL.awarded', 100_050],
     ]);
-  await consoles.mesh.rows('intake', `INSERT INTO referral_figures VALUES ('ge', '2019', $1, now())`, [JSON.stringify(tally.published('year'))]);
+  await consoles.mesh.rows('intake', `INSERT INTO referral_figures VALUES ('ge', '2019', $1, now())`, [
+    JSON.stringify(tally.published('year')),
+  ]);
   const page = await consoles.at('mona.monitor', '/referral-statistics');
   const csv = await saved(page, 'Download all tables as CSV');
   await look(page, 'statistics');

@@ -182,7 +182,7 @@ async function thePersonChoosesToReturn(): Promise<void> {
   await check(olga, 'filled');
 
   // Nothing is typed twice: the identification task never comes up, and the lawyer's answers are already there.
-  const { identification: _, ...tasks } = NO_DANGER;
+  const tasks = Object.fromEntries(Object.entries(NO_DANGER).filter(([task]) => task !== 'identification'));
   await olga.click(nextStep(page).filter({ hasText: /Identity/ }));
   await olga.workThrough({
     ...tasks,
@@ -216,16 +216,28 @@ async function thePersonTravels(): Promise<void> {
     return answer.body;
   };
   const path = `/api/returns/${story.caseRef}`;
-  await send('olga.officer', `${path}/notified`, { told: ['person'], language: 'sq', understood: true, copyHandedOver: true, interpreter: 'register 14' });
-  const { departsAt, arrivesAt } = await send('olga.officer', '/api/journeys', { legs: [flightToTirana(travelWindow.earliest, 18)], returns: [story.caseRef] });
+  await send('olga.officer', `${path}/notified`, {
+    told: ['person'],
+    language: 'sq',
+    understood: true,
+    copyHandedOver: true,
+    interpreter: 'register 14',
+  });
+  const { departsAt, arrivesAt } = await send('olga.officer', '/api/journeys', {
+    legs: [flightToTirana(travelWindow.earliest, 18)],
+    returns: [story.caseRef],
+  });
   const { id } = await requestFor(mesh, story.caseRef);
   await until(async () => (await mesh.get('carla.coordinator', `/api/support-requests/${id}`)).body.arrivalHour?.arrivesAt);
   await send('carla.coordinator', `/api/support-requests/${id}/arrival-hour`, { arrivesAt, answer: 'accepted' });
   await until(async () => (await mesh.rows('intake', 'SELECT FROM support_confirmation WHERE accepted_arrival_at IS NOT NULL')).length > 0);
   await pass(Date.parse(departsAt));
-  for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan']) await send('olga.officer', `${path}/rechecks`, { kind, outcome: 'holds' });
+  for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
+    await send('olga.officer', `${path}/rechecks`, { kind, outcome: 'holds' });
   await send('olga.officer', `${path}/departure`, {});
-  await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [story.caseRef])).length > 0);
+  await until(
+    async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [story.caseRef])).length > 0,
+  );
   await pass(Date.parse(arrivesAt));
   await send('carla.coordinator', `${path}/arrival`, { condition: 'safe', at: mesh.clock.now().toISOString() });
   await inState(mesh, story.caseRef, 'arrived');

@@ -16,7 +16,9 @@ const count = async (service: Parameters<Mesh['rows']>[0], table: string) => (aw
 
 async function waitingIn(queue: string): Promise<number> {
   const probe = await Probe.open(mesh.broker);
-  return probe.depth(queue).finally(() => probe.close());
+  const depth = await probe.depth(queue);
+  await probe.close();
+  return depth;
 }
 
 /** Nothing is in an outbox or a queue, twice in a row. */

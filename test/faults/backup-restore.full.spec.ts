@@ -109,7 +109,12 @@ describe('backup and restore', () => {
     const chosen = await browser.open(url, { method: 'POST', body: new URLSearchParams({ user: 'olga.officer' }) });
     await browser.navigate(chosen.headers.get('location') ?? '');
     await call('mona.monitor', 'subscriptions', { channel: 'email', address: 'mona@monitors.invalid' });
-    await call('olga.officer', 'invitations', { roles: ['representative'], organisation: 'law-firm', caseRef: stored.caseRef, email: 'lea@law.invalid' });
+    await call('olga.officer', 'invitations', {
+      roles: ['representative'],
+      organisation: 'law-firm',
+      caseRef: stored.caseRef,
+      email: 'lea@law.invalid',
+    });
     for (const service of LOGS) {
       const database = system.databaseUrl(`safeguard_${service.replaceAll('-', '_')}`);
       const newest = async () => (await rows(database, 'SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1')).at(0);

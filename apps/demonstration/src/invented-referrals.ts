@@ -93,7 +93,14 @@ export const INVENTED_REFERRALS: readonly InventedReferral[] = [
     name: 'Dilnoza Prakhet',
     referrer: 'felix.responder',
     birthDate: bornYearsAgo(36),
-    form: { ...FORCED_LABOUR, gender: 'feminine', nationalities: ['UZ'], language: 'ru', screening: { 'wages-withheld': 'yes' }, urgency: [] },
+    form: {
+      ...FORCED_LABOUR,
+      gender: 'feminine',
+      nationalities: ['UZ'],
+      language: 'ru',
+      screening: { 'wages-withheld': 'yes' },
+      urgency: [],
+    },
     invited: [LAWYER],
     steps: () => [
       [IDENTIFIER, 'decisions', PANEL_REFUSES],

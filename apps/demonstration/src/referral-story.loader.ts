@@ -71,7 +71,8 @@ export class ReferralStory {
     const { referralId, number } = await this.post<{ referralId: string; number: string }>(RESPONDER, '/api/referrals', form);
     this.path = `/api/referrals/${referralId}`;
     this.tell(`${RESPONDER}, at an NGO, refers a woman who was held in forced labour: referral ${number}.`);
-    for (const [user, path, body] of [COUNSELLOR, LAWYER].map((each) => invitationOf(this.api, each))) await this.post(user, `${this.path}/${path}`, body);
+    for (const [user, path, body] of [COUNSELLOR, LAWYER].map((each) => invitationOf(this.api, each)))
+      await this.post(user, `${this.path}/${path}`, body);
     this.tell(`${IDENTIFIER} gives her counsellor and her lawyer access.`);
   }
 

@@ -63,7 +63,11 @@ export class ReferralsLoader {
 
   private async refer({ name, referrer, form, birthDate }: InventedReferral, key: string): Promise<Referral> {
     const now = this.now();
-    const identity = { names: [{ full: name }], birthDate: birthDate(now), contact: { safeWay: 'Through the outreach office, on weekdays' } };
+    const identity = {
+      names: [{ full: name }],
+      birthDate: birthDate(now),
+      contact: { safeWay: 'Through the outreach office, on weekdays' },
+    };
     const body = { ...form, identity, encounteredAt: now.toISOString() };
     const { referralId, submittedAt } = await this.api.post<Referral & { submittedAt: string }>(referrer, '/api/referrals', body, key);
     return { referralId, referredAt: submittedAt };

@@ -85,6 +85,7 @@ const RULES: Readonly<Record<string, (constraints: readonly unknown[]) => Schema
   isUuid: () => UUID,
   isInt: () => ({ type: 'integer' }),
   min: ([minimum]) => ({ minimum }),
+  max: ([maximum]) => ({ maximum }),
   isString: () => ({ type: 'string' }),
   isBoolean: () => ({ type: 'boolean' }),
   isEmail: () => ({ type: 'string', format: 'email' }),

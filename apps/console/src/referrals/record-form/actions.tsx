@@ -48,7 +48,7 @@ const keyOf = ({ route, title, params, fixed }: Action): string => JSON.stringif
 function ActionForm({ referralId, action, close }: { readonly referralId: string; readonly action: Action; readonly close: () => void }) {
   const { t } = useTranslation('record-form');
   const heading = useId();
-  const { route, title, fields, hint, params, fixed, initial, complete = (body) => body } = action;
+  const { route, title, fields, hint, params, fixed, initial, complete = (body: object) => body } = action;
   const [typed, keep, forget] = useKept<Typed>(`referral ${referralId} ${keyOf(action)}`, { ...initialOf(fields), ...initial });
   // All routes are called alike, so one stands for them here.
   const record = api.useMutation('post', `/api/referrals/{referralId}/${route}` as '/api/referrals/{referralId}/closing');

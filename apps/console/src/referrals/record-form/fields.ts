@@ -4,8 +4,9 @@ export interface Option {
 }
 
 /** What is typed, by field name: text, a flag, a list of codes, or the rows of a list. */
-export type Typed = Readonly<Record<string, string | boolean | readonly string[] | readonly TypedRow[] | undefined>>;
-export interface TypedRow extends Typed {}
+export interface Typed {
+  readonly [name: string]: string | boolean | readonly string[] | readonly Typed[] | undefined;
+}
 
 type Kind =
   | { readonly kind: 'line' | 'text' | 'reasons' | 'email' | 'day' | 'instant' | 'count' | 'flag' }

@@ -25,7 +25,7 @@ function Blank({ field, isInRow }: { readonly field: Field; readonly isInRow: bo
       </Text>
       <div className="boxes">
         {field.options.map(({ value, label }) => (
-          <span key={value}>{`☐\u00a0${label}`}</span>
+          <span key={value}>{label}</span>
         ))}
       </div>
     </div>

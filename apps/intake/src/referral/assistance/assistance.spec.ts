@@ -31,7 +31,8 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(() => intake.clock.moveTo(new Date('2027-05-10T09:00:00Z')));
 
-const listOf = async (id: string, user = COUNSELLOR) => bodyOf<AssistanceListView>(await intake.get(user, `/api/referrals/${id}/assistance`));
+const listOf = async (id: string, user = COUNSELLOR) =>
+  bodyOf<AssistanceListView>(await intake.get(user, `/api/referrals/${id}/assistance`));
 const contact = (user: string, assistanceId: string) => intake.get(user, `/api/assistance/${assistanceId}/contact`);
 
 async function requested(form: object = {}) {

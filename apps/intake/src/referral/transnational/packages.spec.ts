@@ -83,7 +83,8 @@ async function consenting(form: object = {}, consent: object = {}): Promise<stri
 const create = (id: string, parts = ALL, recipient = 'fund') => attempt(britain, IDA, id, 'packages', { recipient, parts });
 const deliver = (id: string, packageId: string, channel: string) =>
   attempt(britain, IDA, id, `packages/${packageId}/deliveries`, { channel });
-const logOf = async (id: string, user = IDA, intake = britain) => bodyOf<PackageListView>(await intake.get(user, `/api/referrals/${id}/packages`));
+const logOf = async (id: string, user = IDA, intake = britain) =>
+  bodyOf<PackageListView>(await intake.get(user, `/api/referrals/${id}/packages`));
 const inboxEntry = async (packageId: string) =>
   bodyOf<ReceivedPackageListView>(await georgia.get(IDA, INBOX)).items.find((each) => each.packageId === packageId);
 const answer = (inboxId: string, given: string) => georgia.post(IDA, `${INBOX}/${inboxId}/answer`, { answer: given });
