@@ -18,6 +18,12 @@ export function askFor({ asks = [] }: ScreenAt, path: Record<string, string> = {
   for (const { path: asksFor, query = {} } of asks) ask(asksFor, { path, query }, within).catch(() => undefined);
 }
 
+/** A browser loads its locale data for the first date and country name. It can do that while it waits for the network. */
+function loadLocaleData(language: string): void {
+  new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format();
+  new Intl.DisplayNames(language, { type: 'region' }).of('AL');
+}
+
 /** A screen with the folder of its area. */
 export type ScreenOf = ScreenAt & { readonly folder: string };
 
@@ -38,6 +44,7 @@ export async function fetchAhead(): Promise<ScreenOf | undefined> {
       const parameters = parametersOf(address, screen.path);
       if (parameters === undefined) continue;
       askFor(screen, parameters);
+      setTimeout(loadLocaleData, 0, language);
       await Promise.all([words, ...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)), screen.load()]);
       return { ...screen, folder };
     }

@@ -51,8 +51,10 @@ export async function recordRefusals(tx: Tx, jobId: string, cells: readonly Refu
 export async function knownKeys(tx: Tx, organisation: string, keys: readonly RowKey[]): Promise<ReadonlyMap<string, string | null>> {
   if (keys.length === 0) return new Map();
   const rows = await tx.query<(RowKey & { rowDigest: string | null })[]>(
-    `SELECT e.system, e.number, e.row_digest AS "rowDigest" FROM external_reference e JOIN unnest($2::text[], $3::text[]) AS k (system, number)
-         ON e.system = k.system AND e.number = k.number WHERE e.organisation = $1`,
+    // LIMIT forces one index lookup per key. As a plain join, each batch read all of the organisation's numbers.
+    `SELECT k.system, k.number, e.row_digest AS "rowDigest" FROM unnest($2::text[], $3::text[]) AS k (system, number)
+       CROSS JOIN LATERAL (SELECT row_digest FROM external_reference
+                            WHERE organisation = $1 AND system = k.system AND number = k.number LIMIT 1) e`,
     [organisation, keys.map(({ system }) => system), keys.map(({ number }) => number)],
   );
   return new Map(rows.map((row) => [keyText(row), row.rowDigest]));
