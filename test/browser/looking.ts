@@ -42,6 +42,13 @@ export async function findsNothing(page: Page, what: string, how: string): Promi
   expect({ what, how, found }).toEqual({ what, how, found: [] });
 }
 
+/** Checks one step of a journey. With SCREENSHOTS_FOLDER set, it also saves a picture of the step. */
+export async function checkStep(page: Page, name: string): Promise<void> {
+  const folder = process.env['SCREENSHOTS_FOLDER'];
+  if (folder !== undefined) await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
+  await findsNothing(page, name, 'journey');
+}
+
 /** Words without an end fit on a phone too. */
 export async function fitsOnPhone(page: Page, what: string): Promise<void> {
   await page.setViewportSize(NARROW);

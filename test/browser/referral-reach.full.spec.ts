@@ -3,7 +3,8 @@ import type { Page } from 'playwright-core';
 import { Tally } from '../../apps/intake/src/referral/statistics/tally.service.js';
 import { open } from '../../apps/intake/src/referral/transnational/envelope.js';
 import { BRIDGE, packageFromBridge } from '../../apps/intake/test/foreign-focal-point.js';
-import { barriers, ConsoleInBrowser } from './browser.js';
+import { ConsoleInBrowser } from './browser.js';
+import { checkStep } from './looking.js';
 
 let consoles: ConsoleInBrowser;
 let file: string;
@@ -14,18 +15,15 @@ beforeAll(async () => {
   const identity = { names: [{ given: 'Ilinca', family: 'Exemplu' }], contact: { safeWay: 'Through the outreach worker' } };
   const form = { encounteredAt: '2026-01-05T09:00:00Z', ageGroup: 'adult', consent: 'given', identity, gender: 'feminine', language: 'ro' };
   file = `/referrals/${(await mesh.send('fiona.responder', 'post', '/api/referrals', form)).body.referralId}`;
-  await mesh.send('ida.identifier', 'post', `/api${file}/invitations`, { userId: mesh.userIdOf('konrad.counsellor'), role: 'counsellor' });
+  // The API and the browser sign in at different issuers.
+  for (const userId of [mesh.userIdOf('konrad.counsellor'), `${mesh.signInIssuer}|konrad.counsellor`])
+    await mesh.send('ida.identifier', 'post', `/api${file}/invitations`, { userId, role: 'counsellor' });
   await mesh.send('konrad.counsellor', 'post', `/api${file}/consents`, { code: 'CN-02', given: true });
 });
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.complained()).toEqual([]));
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-
-async function look(page: Page, _name: string): Promise<void> {
-  await page.screenshot({ path: `/tmp/rs/reach-shots/${_name}.png`, fullPage: true });
-  expect(await barriers(page)).toEqual([]);
-}
 
 async function saved(page: Page, button: string): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
@@ -36,7 +34,7 @@ test('a counsellor requests assistance, and the confirming shelter reads the nam
   const counsellor = await consoles.at('konrad.counsellor', `${file}/assistance`);
   await press(counsellor, 'Request assistance');
   await counsellor.getByRole('checkbox', { name: 'Urgent' }).check();
-  await look(counsellor, 'ask');
+  await checkStep(counsellor, 'ask');
   await press(counsellor, 'Save');
   await counsellor.getByText(/^SR-\d+/).waitFor();
 
@@ -45,10 +43,10 @@ test('a counsellor requests assistance, and the confirming shelter reads the nam
   await press(shelter, 'Confirm all services');
   await shelter.getByRole('button', { name: 'Show name and contact' }).waitFor();
   await counsellor.getByText('Confirmed', { exact: true }).waitFor();
-  await look(counsellor, 'confirmed');
+  await checkStep(counsellor, 'confirmed');
   await press(shelter, 'Show name and contact');
   await shelter.getByText('Ilinca Exemplu').waitFor();
-  await look(shelter, 'shelter');
+  await checkStep(shelter, 'shelter');
 });
 
 test('an identifier sends the parts that the person chose, as a file that only the recipient reads', async () => {
@@ -63,7 +61,7 @@ test('an identifier sends the parts that the person chose, as a file that only t
   await press(identifier, 'Save');
   const envelope = JSON.parse(await saved(identifier, 'Package: save as a file'));
   await identifier.getByText('Package saved as a file').waitFor();
-  await look(identifier, 'abroad');
+  await checkStep(identifier, 'abroad');
   const { focalPoints } = (await consoles.mesh.get('ida.identifier', '/api/referral-packages')).body;
   const { body } = await open(envelope, [BRIDGE], focalPoints, consoles.mesh.clock.now());
   expect(body['referral']).toEqual({
@@ -87,7 +85,7 @@ test('an identifier imports a package, accepts it and reaches the new file', asy
   await press(page, 'Import a file');
   await press(page, 'Read the package');
   await page.getByText('Nino Magaliti').waitFor();
-  await look(page, 'inbox');
+  await checkStep(page, 'inbox');
   await press(page, 'Accept and open a referral');
   const { body } = await open(JSON.parse(await saved(page, 'Answer: save as a file')), [BRIDGE], focalPoints, mesh.clock.now());
   expect(body).toEqual({ answer: 'accepted' });
@@ -111,11 +109,11 @@ test('a rapporteur downloads the tables and reads the gap report', async () => {
   ]);
   const page = await consoles.at('mona.monitor', '/referral-statistics');
   const csv = await saved(page, 'Download all tables as CSV');
-  await look(page, 'statistics');
+  await checkStep(page, 'statistics');
   for (const row of ['citizenship,Moldova,6', 'gender,Male,suppressed', '(GEL),Amount awarded,11005.5']) expect(csv).toContain(row);
 
   const report = await consoles.at('mona.monitor', '/self-assessment');
   await report.getByRole('region', { name: 'Georgia: In place' }).getByText('May NGOs refer a person?').waitFor();
   await report.emulateMedia({ media: 'print' });
-  await look(report, 'assessment');
+  await checkStep(report, 'assessment');
 });

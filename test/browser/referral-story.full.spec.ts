@@ -6,7 +6,7 @@ import { ConsoleInBrowser } from './browser.js';
 import { nextStep } from './case-tabs.js';
 import { Caseworker, NO_DANGER } from './caseworker.js';
 import { saying } from './hands.js';
-import { findsNothing } from './looking.js';
+import { checkStep } from './looking.js';
 import { fillReferral, pick, sendReferral } from './referrer.js';
 
 const PERSON = { given: 'Ardit', family: 'Quellomar', birthDate: '1993-08-21' };
@@ -25,11 +25,7 @@ const as = async (user: DemoUserName, path: string, width?: number): Promise<Cas
 const onTab = (user: DemoUserName, tab: string): Promise<Caseworker> => as(user, `${story.referral}/${tab}`);
 const returnNow = async () => (await caseOf(consoles.mesh, story.caseRef)).body;
 
-async function check({ page }: Caseworker, name: string): Promise<void> {
-  const folder = process.env['SCREENSHOTS_FOLDER'];
-  if (folder !== undefined) await page.screenshot({ path: `${folder}/story-${name}.png`, fullPage: true });
-  await findsNothing(page, name, 'story');
-}
+const check = ({ page }: Caseworker, name: string): Promise<void> => checkStep(page, `story-${name}`);
 
 /** Opens the form behind a button, fills it in and saves it. */
 async function record(worker: Caseworker, button: string | RegExp, fill: (form: Locator) => Promise<unknown>): Promise<void> {
@@ -76,7 +72,7 @@ async function aShelterConfirms(): Promise<void> {
     await pick(konrad, 'referral:consent.answer', 'yes', form);
   });
   await konrad.click(konrad.page.getByRole('link', { name: saying('referral:tab.assistance') }));
-  await konrad.click(konrad.page.getByRole('button', { name: saying('referral-assistance:send') }));
+  await record(konrad, 'referral-assistance:send', () => Promise.resolve());
   const carla = await as('carla.coordinator', '/requests');
   await carla.click(carla.page.locator('main a[href^="/requests/"]').first());
   await check(carla, 'shelter');
