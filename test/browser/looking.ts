@@ -45,7 +45,10 @@ export async function findsNothing(page: Page, what: string, how: string): Promi
 /** Checks one step of a journey. With SCREENSHOTS_FOLDER set, it also saves a picture of the step. */
 export async function checkStep(page: Page, name: string): Promise<void> {
   const folder = process.env['SCREENSHOTS_FOLDER'];
-  if (folder !== undefined) await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
+  if (folder !== undefined) {
+    await page.evaluate('scrollTo(0, 0)');
+    await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
+  }
   await findsNothing(page, name, 'journey');
 }
 

@@ -54,7 +54,7 @@ function FieldInput({ field, pointer: parent = '#', ...props }: Props & { readon
   const set = (value: Typed[string]): void => onChange({ ...typed, [name]: value });
   const shown = { label, error: fieldError(error, pointer), ...(hint !== undefined && { description: hint }) };
   const text = (typed[name] ?? '') as string;
-  const codes = { value: [...((typed[name] ?? []) as readonly string[])], onChange: set };
+  const codes = { value: (typed[name] ?? []) as string[], onChange: set };
   const typing = {
     ...shown,
     required: !isOptional,
