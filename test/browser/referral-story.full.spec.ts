@@ -1,7 +1,7 @@
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import type { Locator } from 'playwright-core';
-import { caseOf, confirmed, dayFrom, flightToTirana, inState, requestFor } from '../e2e/cases.js';
+import { caseOf, confirmed, dayFrom, flightToTirana, inState } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
 import { nextStep } from './case-tabs.js';
 import { Caseworker, NO_DANGER } from './caseworker.js';
@@ -223,10 +223,6 @@ async function thePersonTravels(): Promise<void> {
     legs: [flightToTirana(travelWindow.earliest, 18)],
     returns: [story.caseRef],
   });
-  const { id } = await requestFor(mesh, story.caseRef);
-  await until(async () => (await mesh.get('carla.coordinator', `/api/support-requests/${id}`)).body.arrivalHour?.arrivesAt);
-  await send('carla.coordinator', `/api/support-requests/${id}/arrival-hour`, { arrivesAt, answer: 'accepted' });
-  await until(async () => (await mesh.rows('intake', 'SELECT FROM support_confirmation WHERE accepted_arrival_at IS NOT NULL')).length > 0);
   await pass(Date.parse(departsAt));
   for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
     await send('olga.officer', `${path}/rechecks`, { kind, outcome: 'holds' });

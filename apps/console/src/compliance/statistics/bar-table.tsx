@@ -44,9 +44,11 @@ export function BarTable({ title, of, bars, file, measure, total, empty }: Props
         <Title order={2} id={heading}>
           {title}
         </Title>
-        <Button size="xs" variant="default" aria-label={`${t('csv')}: ${title}`} onClick={save}>
-          {t('csv')}
-        </Button>
+        {all.length > 0 && (
+          <Button size="xs" variant="default" aria-label={`${t('csv')}: ${title}`} onClick={save}>
+            {t('csv')}
+          </Button>
+        )}
       </Group>
       {all.length === 0 ? (
         <Text c="dimmed">{empty ?? t('none')}</Text>

@@ -27,7 +27,7 @@ export function QueueRow({ item }: { readonly item: ListedReferral }) {
       </div>
       <div className="badges">
         <ReferralStateBadge state={state} />
-        <NeedBadges isChild={isChild} urgency={urgency} />
+        <NeedBadges state={state} isChild={isChild} urgency={urgency} />
       </div>
       <div>
         {dueFor !== null && workOf(dueFor, mechanism)}

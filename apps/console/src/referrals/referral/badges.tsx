@@ -17,16 +17,24 @@ export function ReferralStateBadge({ state }: { readonly state: ReferralState })
   return <StatusBadge tone={TONES[state]}>{t(`state.${state}`)}</StatusBadge>;
 }
 
-export function NeedBadges({ isChild, urgency }: { readonly isChild: boolean; readonly urgency: readonly Urgency[] | null }) {
+interface Needs {
+  readonly state: ReferralState;
+  readonly isChild: boolean;
+  readonly urgency: readonly Urgency[] | null;
+}
+
+/** Urgent needs describe the day of the referral, so they are shown only until the first decision. */
+export function NeedBadges({ state, isChild, urgency }: Needs) {
   const { t } = useTranslation('referral-form');
   return (
     <>
       {isChild && <StatusBadge tone="waiting">{t('age.child')}</StatusBadge>}
-      {urgency?.map((need) => (
-        <StatusBadge key={need} tone="danger">
-          {t(`urgency.${need}`)}
-        </StatusBadge>
-      ))}
+      {state === 'referred' &&
+        urgency?.map((need) => (
+          <StatusBadge key={need} tone="danger">
+            {t(`urgency.${need}`)}
+          </StatusBadge>
+        ))}
     </>
   );
 }

@@ -29,7 +29,7 @@ function Headline({ referral: { state, person } }: SectionProps) {
       )}
       <ReferralStateBadge state={state} />
       {person?.isMissing === true && <StatusBadge tone="critical">{t('missing')}</StatusBadge>}
-      {person !== null && <NeedBadges isChild={person.ageGroup !== 'adult'} urgency={person.urgency} />}
+      {person !== null && <NeedBadges state={state} isChild={person.ageGroup !== 'adult'} urgency={person.urgency} />}
     </Group>
   );
 }
