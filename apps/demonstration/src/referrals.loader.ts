@@ -10,8 +10,11 @@ interface Referral {
   readonly referredAt: string;
 }
 
-export const hasMechanism = async (api: PublicApi): Promise<boolean> =>
-  (await api.get<{ items: readonly unknown[] }>(IDENTIFIER, '/api/referral-mechanisms')).items.length > 0;
+/** The invented referrals follow Georgia's steps, so they do not fit an installation's own mechanisms. */
+export async function hasDemonstrationMechanism(api: PublicApi): Promise<boolean> {
+  const { items } = await api.get<{ items: readonly { id: string }[] }>(IDENTIFIER, '/api/referral-mechanisms');
+  return items.length === 1 && items[0]?.id === 'ge';
+}
 
 /** The role is the second part of a demonstration user's name. */
 export const invitationOf = (api: PublicApi, user: DemoUserName): Step => [
@@ -27,10 +30,10 @@ export class ReferralsLoader {
     private readonly now: () => Date,
   ) {}
 
-  /** Returns the ids of the loaded referrals, and one line for each that the API refused. Without a mechanism it loads nothing. */
+  /** Returns the ids of the loaded referrals, and one line for each that the API refused. */
   async load(): Promise<{ ids: string[]; failures: string[] }> {
     const [ids, failures]: [string[], string[]] = [[], []];
-    if (!(await hasMechanism(this.api))) return { ids, failures };
+    if (!(await hasDemonstrationMechanism(this.api))) return { ids, failures };
     for (const [index, invented] of INVENTED_REFERRALS.entries()) {
       try {
         ids.push(await this.loadOne(invented, `referral-${String(index + 1)}`));
