@@ -463,9 +463,9 @@ inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
   await told('otto.operator', 'AL-46');
 });
 
-/** These need a referral, which this file has none of. The referral specs raise them. */
-const OF_REFERRALS = ['AL-52', 'AL-53', 'AL-54', 'AL-55', 'AL-56', 'AL-57'];
+/** The specs of assistance and of transnational packages raise these. */
+const RAISED_ELSEWHERE = ['AL-56', 'AL-57'];
 
-inFullRun('no alert of the catalogue was left out, apart from those of referrals', () => {
-  expect([...heard].sort()).toEqual(ALERT_CODES.filter((code) => !OF_REFERRALS.includes(code)).sort());
+inFullRun('no alert of the catalogue was left out, apart from assistance and packages', () => {
+  expect([...heard].sort()).toEqual(ALERT_CODES.filter((code) => !RAISED_ELSEWHERE.includes(code)).sort());
 });
