@@ -67,7 +67,9 @@ test('ASVS 11.2.1: cryptography is that of Node, and of these', () => {
     inProduction.map(([path]) => nameOf(path).replace(/^(@peculiar)\/.*/, '$1')).filter((name) => named.test(name) || name === '@peculiar'),
   );
   // Signatures of tokens; certificates of passkeys; one-time codes; digests in a file format.
-  expect([...found].toSorted()).toEqual(['@noble/hashes', '@peculiar', 'asn1js', 'fast-sha256', 'jose']);
+  const ofServices = ['@noble/hashes', '@peculiar', 'asn1js', 'fast-sha256', 'jose'];
+  const ofBackups = ['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/post-quantum'];
+  expect([...found].toSorted()).toEqual([...ofServices, ...ofBackups].toSorted());
 });
 
 describe('npm run licences', () => {
