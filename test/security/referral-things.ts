@@ -42,6 +42,15 @@ async function sharedThings(mesh: Mesh, post: Post, referralId: string, today: s
   ];
 }
 
+/** The token with which a body without accounts decides on a new referral. */
+async function answerLinkToken(mesh: Mesh, post: Post, form: object): Promise<string> {
+  const { referralId = '' } = await post('/api/referrals', form, asker('first-responder'));
+  const question = { step: 'status', body: 'law-enforcement', asks: 'decision', subject: 'Your file 17' };
+  await post(`/api/referrals/${referralId}/answer-links`, question, KEEPER);
+  const { answerLinks } = (await mesh.get('ida.identifier', `/api/referrals/${referralId}`)).body;
+  return answerLinks[0].path.split('/').at(-1);
+}
+
 /** A refused child's referral with a lawyer, a counsellor, a court challenge, a claim, an offence and a match. */
 export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
   const [today, yesterday] = [localTime(mesh.clock.now(), 'Asia/Tbilisi').day, dayFrom(mesh, -1)];
@@ -74,6 +83,7 @@ export async function referralThings(mesh: Mesh, post: Post): Promise<Things> {
   return [
     ...(await sharedThings(mesh, post, referralId, today)),
     [/\/referral-drafts\/\{|^GET \/api\/referral-drafts$/, { of: ofReferrer, at: { draftId } }],
+    [/\/referral-links\//, { of: NORTH, at: { token: await answerLinkToken(mesh, post, form) } }],
     [/\/referral-receipts/, { of: ofReferrer, at: { referralId: second } }],
     [/^(GET \/api\/referrals|POST \/api\/referrals\/search|GET \/api\/referral-matches)$/, { ...file, at: { referralId } }],
     [/\/referrals\/\{referralId\}/, { ...file, at: { referralId, claimId, offenceId, matchId, recordId, language: 'en' } }],

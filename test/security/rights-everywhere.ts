@@ -80,6 +80,7 @@ const REFUSED_ALL_THE_SAME: readonly (readonly [of: RegExp, why: string])[] = [
   [/^POST .*\/invitations\/\{invitationId\}\/release /, 'A second operator must confirm this invitation.'],
   [/^PATCH .*\/partners\/\{id\} by partner-coordinator$/, 'Only an operator can make this change to the partner directory.'],
   [/^POST .*\/referrals\/.* by (representative|counsellor)$/, 'Only these roles may record this'],
+  [/^GET .*\/referrals\/.*\/letter by (monitor|counsellor)$/, 'your role may not read its reasons'],
 ];
 
 /** What is wrong about the answer; undefined: nothing. */
