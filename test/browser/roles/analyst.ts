@@ -34,12 +34,10 @@ export function analystJourneys(scene: () => Scene): void {
     await page.locator('nav [aria-current="true"]', { hasText: 'Countries' }).waitFor();
     // Of each figure how old it is, whose it is and under which licence; and when the level was another.
     await page.getByRole('button', { name: /^Conflict and violence/ }).click();
-    const figure = page
-      .getByRole('row')
-      .filter({ hasText: /Months: \d+/ })
-      .first();
-    await figure
-      .getByText(/CC BY|public domain|none/)
+    const figures = page.getByRole('row').filter({ hasText: /Months: \d+/ });
+    await figures
+      .getByText(/CC BY|public domain/)
+      .or(figures.getByText(saying('world:origin.invented')))
       .first()
       .waitFor();
     await page.getByRole('region', { name: 'Previous risk levels' }).getByRole('button').first().click();
@@ -101,7 +99,7 @@ export function analystJourneys(scene: () => Scene): void {
     const awaiting = page.getByText(saying('analyst:events.awaiting')).locator('..');
     expect(await awaiting.getByRole('link', { name: 'Albania' }).getAttribute('href')).toMatch(/\/countries\/AL$/);
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByLabel('Country', { exact: true }).selectOption('AL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('AL');
     await page.getByLabel('Source').fill('An invented warning for this test');
     await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     await page.getByRole('button', { name: 'Preview impact' }).click();
@@ -161,7 +159,7 @@ export function analystJourneys(scene: () => Scene): void {
   inFullRun('warns about an event that is not in force today', async () => {
     const page = await consoles.at('ana.analyst', '/events');
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByLabel('Country', { exact: true }).selectOption('CL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('CL');
     await page.getByLabel('Source').fill('Invented, with a slip in its date');
     await page.getByLabel('From').fill(`${LAST_YEAR + 2}-12-01`);
     await page.getByRole('button', { name: 'Enter an event' }).click();
@@ -176,7 +174,7 @@ export function analystJourneys(scene: () => Scene): void {
       await page.getByRole('button', { name }).click();
     };
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByLabel('Country', { exact: true }).selectOption('CL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('CL');
     await enter('Enter an event');
     await page.getByText(/^Recorded as a crisis that began on/).waitFor();
     await show(page, '/countries/CL');
@@ -199,7 +197,7 @@ export function analystJourneys(scene: () => Scene): void {
     const send = page.getByRole('button', { name: 'Enter an event' });
     const reassure = async (source: string) => {
       await send.click();
-      await page.getByLabel('Country', { exact: true }).selectOption('UY');
+      await page.getByLabel(saying('analyst:event.country')).selectOption('UY');
       await page.getByLabel(saying('analyst:event.flag')).selectOption('regionAffected');
       await page.getByLabel(saying('analyst:event.value')).selectOption('no');
       await page.getByLabel('Source').fill(source);
@@ -272,7 +270,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Preview the impact' }).click();
     await page.getByText(/^Open returns: ≤\s[1-9]/).waitFor();
     await show(page, '/rulebook/try');
-    await page.getByLabel('Country', { exact: true }).selectOption('AL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('AL');
     await page.getByRole('button', { name: 'Run the review' }).click();
     await page.getByText(/^Safeguards that would be open: [1-9]/).waitFor();
     expect(await barriers(page)).toEqual([]);

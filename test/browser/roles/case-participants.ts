@@ -274,8 +274,8 @@ export function participantJourneys(scene: () => Scene): void {
       globalThis.AudioContext = class extends AudioContext { constructor() { super(); globalThis.rung += 1; } }`);
     const rung = (): Promise<number> => monitor.evaluate<number>('globalThis.rung');
     const comes = async (): Promise<void> => {
-      // One that a safeguard bars: what is only told stands below all that is grave, out of sight where that is much.
-      const newest = await registered(mesh, baselineCase(mesh, { without: ['EV-12'] }));
+      // A stated legal bar: an alert of lower severity would be listed below all others, out of sight.
+      const newest = await registered(mesh, baselineCase(mesh, { facts: { asylumStatus: 'pending' } }));
       await monitor
         .getByRole('link', { name: new RegExp(caseNumberOf(newest)) })
         .first()

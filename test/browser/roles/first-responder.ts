@@ -44,10 +44,15 @@ export function firstResponderJourneys(scene: () => Scene): void {
     await worker.type('referral-form:name', 'Typed Tooearly');
     await pick(worker, 'referral-form:consent', 'refused');
     await page.getByText(saying('referral-form:anonymous.hint')).waitFor();
-    const sent = page.waitForRequest('**/api/referrals');
+    const sent: string[] = [];
+    await page.route('**/api/referrals', (route) => {
+      sent.push(...Object.keys(route.request().postDataJSON()));
+      return route.continue();
+    });
     await worker.submit('notification', 'referral-form:send.anonymous');
-    expect(Object.keys((await sent).postDataJSON()).sort()).toEqual(['ageGroup', 'consent', 'encounteredAt']);
     await page.getByText(saying('referral-form:sent.anonymous')).waitFor();
+    await page.unroute('**/api/referrals');
+    expect(sent.sort()).toEqual(['ageGroup', 'consent', 'encounteredAt']);
   });
 
   test('an officer refers from their own return without typing, and then sees only the hold', async () => {

@@ -42,7 +42,7 @@ export function oversightJourneys(scene: () => Scene): void {
       .getByRole('region', wanted)
       .getByText(/ · .+ · .*20\d\d/)
       .waitFor();
-    await officer.getByLabel('The copy').setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer: COPY });
+    await officer.getByLabel(/^The copy( \*)?$/).setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer: COPY });
     await officer.getByLabel('The copy is redacted').check();
     expect(await barriers(officer)).toEqual([]);
     await officer.getByRole('button', { name: 'Send the copy' }).click();
@@ -135,10 +135,10 @@ export function oversightJourneys(scene: () => Scene): void {
       const identity = { names: [{ given: 'Maria Elena', family }], birthDate: '1999' };
       return registered(consoles.mesh, { ...baselineCase(consoles.mesh), persons: [{ role: 'principal', identity }] });
     };
-    const [asked, other] = [await alike('Popescu'), await alike('Ionescu')];
+    const [asked, other] = [await alike('Popescu'), await alike('Popesku')];
     await page.getByLabel('Case reference').fill(asked);
     const isSame = page.getByLabel(`Same person: add case ${caseNumberOf(other)}`);
-    await page.getByText('Name: Maria Elena Ionescu').waitFor();
+    await page.getByText('Name: Maria Elena Popesku').waitFor();
     expect(await barriers(page)).toEqual([]);
     const files = async (): Promise<string[]> => {
       const [carried] = await Promise.all([

@@ -38,7 +38,7 @@ export default function Bars({ figures }: { readonly figures: readonly Figure[] 
   }));
   return (
     // SVG text anchors swap in a right-to-left context, so the axes are mirrored explicitly instead.
-    <div ref={ref} dir="ltr" aria-hidden>
+    <div ref={ref} dir="ltr" style={{ overflow: 'hidden' }} aria-hidden>
       <BarChart
         width={width}
         height={figures.length * ROW_HEIGHT}
