@@ -17,7 +17,8 @@ const CODES = new Set(
    destinationCountry destinationRegion destinationAdmission travelFitness bestInterestsOutcome childHeard state dimension noteId evidenceIds persons
    safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
    about applies met condition nonce referenceEnd dated until questions organisation line
-   kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces`.split(/\s+/),
+   kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces
+   countryColumn yearColumn filterColumn account`.split(/\s+/),
 );
 
 function freeIn(schema: Schema, name = '', above: readonly Schema[] = []): string[] {

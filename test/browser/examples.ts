@@ -205,6 +205,8 @@ async function referrals(mesh: Mesh): Promise<Examples> {
   await until(async () => (await caseOf(mesh, held)).body.halts.includes('referral'));
   const form = { ageGroup: 'adult', identity: { names: [{ full: 'Sabina Oltrevan' }] } };
   const { draftId } = await api.post<{ draftId: string }>('fiona.responder', '/api/referral-drafts', { form }, 'draft');
+  const offence = { category: 'other', compelled: true, status: 'charged', description: 'Worked without a permit.' };
+  await api.post('rita.representative', `/api/referrals/${referral}/offences`, offence, 'offence');
   const decision = (await file(referral)).steps.at(-1).decisionId;
   return { referral, matched, child, contested, held, decision, draft: draftId };
 }

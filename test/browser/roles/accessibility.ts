@@ -114,6 +114,17 @@ export function accessibilityChecks(scene: () => Scene): void {
       .first()
       .waitFor();
     await findsNothing(page, '/events', 'all');
+
+    // A table's layout comes back only after an upload, and must be left intact until the last choice.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await show(page, '/publishers/new');
+    const buffer = Buffer.from('Country,Score,Topic\nIceland,91,Courts\nChile,58,Courts\nFiji,37,Courts\n');
+    await page.locator('input[type=file]').setInputFiles({ name: 'scores.csv', mimeType: 'text/csv', buffer });
+    await page.getByLabel('Filter rows by').selectOption('C · Topic');
+    await page.getByRole('option', { name: 'Courts' }).waitFor({ state: 'attached' });
+    await answerWith(page, 'hostile');
+    await Promise.all([page.waitForResponse(/\/publishers\/uploads\//), page.getByLabel('Keep rows with').selectOption('Courts')]);
+    await findsNothing(page, '/publishers/new', 'filtered');
     expect(neverSpoilt()).toEqual([]);
   });
 }

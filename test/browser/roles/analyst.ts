@@ -84,7 +84,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByText(/^Durrës: warning issued on/).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Adjust a region’s risk' }).click();
     const judgement = page.getByRole('form', { name: 'Regional risk adjustment' });
-    await judgement.getByLabel('Region').selectOption('AL-11');
+    await judgement.getByLabel(saying('analyst:override.region')).selectOption('AL-11');
     await judgement.getByLabel('Source').fill('Invented for this test');
     await judgement.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     expect(await barriers(page)).toEqual([]);
@@ -180,7 +180,7 @@ export function analystJourneys(scene: () => Scene): void {
     await show(page, '/countries/CL');
     await page.getByRole('button', { name: 'Adjust a region’s risk' }).click();
     const judgement = page.getByRole('form', { name: 'Regional risk adjustment' });
-    await judgement.getByLabel('Region').selectOption('CL-AP');
+    await judgement.getByLabel(saying('analyst:override.region')).selectOption('CL-AP');
     await judgement.getByLabel('End date').fill(dayFrom(consoles.mesh, -300));
     await enter('Adjust a region’s risk');
     await page.getByText(/^Recorded, but no longer in force. It ended on/).waitFor();

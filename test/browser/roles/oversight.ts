@@ -50,7 +50,7 @@ export function oversightJourneys(scene: () => Scene): void {
     await show(monitor, `/returns/${call!.case_ref}/documents`);
     await monitor.getByRole('link', { name: 'Open the copy' }).waitFor();
     await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
-    await officer.getByLabel('What is wrong with it?').fill('A name can still be read.');
+    await officer.getByLabel('Reason for withdrawal').fill('A name can still be read.');
     expect(await barriers(officer)).toEqual([]);
     await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
     await officer.getByRole('button', { name: 'Send the copy' }).waitFor();
