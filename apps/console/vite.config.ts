@@ -17,6 +17,10 @@ const OF_FORMS = /\/(Checkbox|Radio|InlineInput|InputsGroupFieldset|Fieldset|Tex
 /** Many parts of the page of a case share these, and nobody arrives at one. */
 const OF_A_CASE = /\/(facts|trafficking|countries|region-names|who-travels|planned-return)\.ts$/;
 
+/** A chunk takes its modules' imports along: these would bring everything that opens above a page, and all facts. */
+const OF_RECORD_FORMS =
+  /\/(Combobox|MultiSelect|Pill|PillsInput)(\/|\.layer)|\/searched-select\.tsx|\/src\/(referrals|cases|shared\/facts)\//;
+
 /** Many screens use these, but few of those at which a user arrives. */
 const OF_LATER_SCREENS = /\/(SimpleGrid|Table)(\/|\.layer)|\/wide-table\.tsx/;
 
@@ -93,7 +97,7 @@ export default defineConfig({
             { name: 'frame', test: (id) => id.endsWith(FRAME) || WITH_FRAME.some((part) => part.test(id)), priority: 3 },
             {
               name: 'common',
-              test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE, OF_LATER_SCREENS].some((later) => later.test(id)),
+              test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE, OF_RECORD_FORMS, OF_LATER_SCREENS].some((later) => later.test(id)),
               minShareCount: 12,
               priority: 2,
             },
