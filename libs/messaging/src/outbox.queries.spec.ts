@@ -13,8 +13,7 @@ let ids: string[];
 /** As after an outage of the broker: the statements were planned while the table was known to be empty, and now it is not. */
 beforeEach(async () => {
   database = await testDatabase('intake', TEST_SCHEMA);
-  const options = `${AS_SERVICES_CONNECT.options} -c plan_cache_mode=force_generic_plan`;
-  const extra = { ...AS_SERVICES_CONNECT, options, max: 1 };
+  const extra = { ...AS_SERVICES_CONNECT, options: '-c plan_cache_mode=force_generic_plan', max: 1 };
   source = await new DataSource({ type: 'postgres', url: database.ownerUrl, extra }).initialize();
   await source.query('VACUUM ANALYZE outbox');
   await Promise.all([takeExpired(source, 1, 1_000), extendLeases(source, [], 1_000), postpone(source, [], [])]);

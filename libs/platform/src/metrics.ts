@@ -11,7 +11,10 @@ new Gauge({
   help: 'Always 1. The label names the version of Return Safeguard.',
   labelNames: ['version'] as const,
   registers: [metrics],
-}).set({ version: VERSION }, 1);
+  collect(): void {
+    this.set({ version: VERSION }, 1);
+  },
+});
 
 export const httpDuration = new Histogram({
   name: 'http_request_duration_seconds',

@@ -40,7 +40,7 @@ test('mail to an unknown address counts as abandoned', async () => {
   const before = await valueOf('notification_abandoned_total{channel="email"}');
   service.mail.refusing = 550;
   await raiseForSubscriber();
-  expect(await valueOf('notification_abandoned_total{channel="email"}')).toBe(before! + 1);
+  expect(await valueOf('notification_abandoned_total{channel="email"}')).toBe((before ?? 0) + 1);
 });
 
 test('an alert is overdue from its deadline, through its escalation, until somebody acknowledges it', async () => {
