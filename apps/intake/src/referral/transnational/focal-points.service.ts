@@ -16,15 +16,19 @@ import { loadRecipients } from './recipients.loader.js';
 
 export type FocalPoint = OwnKeys & { readonly mechanism: BoundMechanism };
 
-const REFUSALS: Readonly<Record<Fault, readonly [slug: string, detail: string]>> = {
-  unreadable: ['package-unreadable', 'This is not a referral package. Use the JSON file exactly as the sender exported it.'],
-  tampered: ['package-tampered', 'The package was changed or damaged after it was signed. Ask the sender to send it again.'],
-  misaddressed: ['package-misaddressed', 'The package is addressed to another recipient. Ask the sender to check your public keys.'],
-  'unknown-sender': ['package-sender-unknown', 'The sender is not registered here. Ask your operator to add its keys to recipients.yaml.'],
-  expired: ['package-expired', 'The package has expired. Ask the sender for a new one.'],
+const REFUSALS: Readonly<Record<Fault, () => Problem>> = {
+  unreadable: () =>
+    new Problem('package-unreadable', 422, 'This is not a referral package. Use the JSON file exactly as the sender exported it.'),
+  tampered: () =>
+    new Problem('package-tampered', 422, 'The package was changed or damaged after it was signed. Ask the sender to send it again.'),
+  misaddressed: () =>
+    new Problem('package-misaddressed', 422, 'The package is addressed to another recipient. Ask the sender to check your public keys.'),
+  'unknown-sender': () =>
+    new Problem('package-sender-unknown', 422, 'The sender is not registered here. Ask your operator to add its keys to recipients.yaml.'),
+  expired: () => new Problem('package-expired', 422, 'The package has expired. Ask the sender for a new one.'),
 };
 
-export const refusalFor = (fault: Fault): Problem => new Problem(REFUSALS[fault][0], 422, REFUSALS[fault][1]);
+export const refusalFor = (fault: Fault): Problem => REFUSALS[fault]();
 
 /** This installation's keys, one pair for each mechanism, and the registered foreign focal points. */
 @Injectable()
