@@ -24,11 +24,14 @@ function read(file) {
   }
 }
 
-/** The boot, and the tick of it at which a process began; undefined without proc. */
-function birthOf(pid) {
+/**
+ * The clock tick at which a process began; undefined without proc. The boot id is left out: in a container, a hardened systemd unit
+ * sees the host's and a shell sees the container's, so a command would take over the servers of a running installation.
+ */
+function startTickOf(pid) {
   try {
     const afterName = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1);
-    return `${readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()} ${afterName.split(' ')[19]}`;
+    return afterName.split(' ')[19];
   } catch {
     return undefined;
   }
@@ -36,7 +39,7 @@ function birthOf(pid) {
 
 const textOf = (more = {}) =>
   JSON.stringify(
-    { pid: process.pid, birth: birthOf(process.pid), since: new Date().toISOString(), program: process.argv[1], ...more },
+    { pid: process.pid, startTick: startTickOf(process.pid), since: new Date().toISOString(), program: process.argv[1], ...more },
     undefined,
     2,
   ) + '\n';
@@ -44,7 +47,7 @@ const textOf = (more = {}) =>
 /** Numbers come again, in containers always the same ones: to us, to a thread of ours, to our shell. All of those name the program. */
 export async function isHeld(holder) {
   if (holder === undefined || [process.pid, process.ppid].includes(holder.pid)) return false;
-  if (holder.birth !== undefined && holder.birth !== birthOf(holder.pid)) return false;
+  if (holder.startTick !== undefined && holder.startTick !== startTickOf(holder.pid)) return false;
   return (await Promise.all(PROGRAMS.map((program) => isOurs(holder.pid, program)))).includes(true);
 }
 

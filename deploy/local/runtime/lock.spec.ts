@@ -46,6 +46,20 @@ describe('one npm start per data folder', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
+  test('a holder that sees another boot id keeps its lock', async () => {
+    const otherBootId = `import fs from 'node:fs';
+      import { syncBuiltinESMExports } from 'node:module';
+      const { readFileSync } = fs;
+      fs.readFileSync = (file, ...rest) => (String(file).endsWith('/boot_id') ? 'of-the-host' : readFileSync(file, ...rest));
+      syncBuiltinESMExports();`;
+    const service = starter(folder, otherBootId);
+    await service.said;
+    const command = starter(folder);
+    const said = await command.said;
+    await Promise.all([stopChild(service.child), stopChild(command.child)]);
+    expect(said).toContain(`running already (process ${String(service.child.pid)}`);
+  });
+
   test('a lock whose holder was killed is taken over, by exactly one of many', async () => {
     const killed = starter(folder);
     expect(await killed.said).toBe('holds');
