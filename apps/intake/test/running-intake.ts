@@ -89,13 +89,20 @@ export class RunningIntake {
     return rows;
   }
 
-  /** Keeps a copy of every outbox row, which is deleted as soon as the broker has it. */
+  /** Keeps one copy of every message. On a new broker, the resender puts the first ones into the outbox a second time. */
   async listen(): Promise<void> {
     await this.outside.query(`
       CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb, traceparent text);
+      CREATE TABLE seen (outbox_id uuid PRIMARY KEY);
       CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
-      BEGIN INSERT INTO public.said (type, body, traceparent)
-        VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb, NEW.headers ->> 'traceparent'); RETURN NULL; END $$;
+      BEGIN
+        INSERT INTO public.seen VALUES (NEW.outbox_id) ON CONFLICT DO NOTHING;
+        IF FOUND THEN
+          INSERT INTO public.said (type, body, traceparent)
+          VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb, NEW.headers ->> 'traceparent');
+        END IF;
+        RETURN NULL;
+      END $$;
       CREATE TRIGGER keep_said AFTER INSERT ON outbox FOR EACH ROW EXECUTE FUNCTION keep_said();`);
   }
 
