@@ -62,6 +62,13 @@ test('a member that fails halfway leaves no archive', async () => {
   expect(readdirSync(join(folder, 'failed'))).toEqual([]);
 });
 
+test('a folder that cannot be written is named with the fix', async () => {
+  const insideFile = join(archive, 'backups');
+  await expect(writeArchive(insideFile, description, {}, key)).rejects.toThrow(
+    /Cannot write to .*backups \(ENOTDIR\)\. Create that folder/,
+  );
+});
+
 test('a wrong key, the wrong kind of archive and a missing file are each named', async () => {
   await expect(verifyArchive(archive, 'data', await newKey('other.key'))).rejects.toThrow(/other\.key does not open .*--backup-key/);
   await expect(verifyArchive(archive, 'keys', key)).rejects.toThrow('holds the data');

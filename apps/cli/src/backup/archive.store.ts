@@ -82,12 +82,21 @@ async function removeUnfinished(folder: string): Promise<void> {
   }
 }
 
+async function createWorkingFolder(folder: string): Promise<string> {
+  try {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    return await mkdtemp(join(folder, UNFINISHED));
+  } catch (cause) {
+    const fix = 'Create that folder and make it writable for the installation’s owner, or choose another.';
+    throw new Error(`Cannot write to ${folder} (${String((cause as NodeJS.ErrnoException).code)}). ${fix}`, { cause });
+  }
+}
+
 /** Writes an archive into `folder` and returns its path. It gets its name only after it has been read back and verified. */
 export async function writeArchive(folder: string, description: Description, members: Members, key: BackupKey): Promise<string> {
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  await removeUnfinished(folder);
-  const working = await mkdtemp(join(folder, UNFINISHED));
+  const working = await createWorkingFolder(folder);
   try {
+    await removeUnfinished(folder);
     const sha256: Record<string, string> = {};
     for (const [name, content] of Object.entries(members)) sha256[name] = await encryptTo(join(working, `${name}.age`), content(), key);
     const manifest: Manifest = { format: FORMAT, ...description, sha256 };
