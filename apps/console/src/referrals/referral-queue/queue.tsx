@@ -24,7 +24,7 @@ function HeldReturns() {
     <Alert color="yellow" role="note" title={t('held')}>
       <Group gap="0.25rem 1.5rem">
         {held.data.items.map(({ matchId, referralId, referralNumber, caseNumber }) => (
-          <Anchor key={matchId} component={Link} href={`/referrals/${referralId}/returns`} size="sm" py={2} underline="always">
+          <Anchor key={matchId} component={Link} href={`/referrals/${referralId}/returns`} c="inherit" size="sm" py={2} underline="always">
             <bdi>{referralNumber}</bdi> · <bdi>{caseNumber}</bdi>
           </Anchor>
         ))}
