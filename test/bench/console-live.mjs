@@ -35,7 +35,7 @@ async function requestAfter(partner, before) {
 const noteStates = () => {
   globalThis.seen = {};
   new MutationObserver(() => {
-    for (const { textContent } of document.querySelectorAll('main .state, .not-on-paper .mantine-Alert-title'))
+    for (const { textContent } of document.querySelectorAll('main .status, .not-on-paper .mantine-Alert-title'))
       globalThis.seen[textContent] ??= Date.now();
   }).observe(document, { subtree: true, childList: true, characterData: true });
 };
