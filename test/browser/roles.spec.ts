@@ -35,9 +35,7 @@ const scene = (): Scene => ({ consoles, caseRef });
 describe('partners', () => partnerJourneys(scene));
 describe('monitors', () => monitorJourneys(scene));
 describe('liaisons', () => liaisonJourneys(scene));
-// Before the analysts, whose import raises the risk of its destination.
 describe('a simple return', () => simpleReturnJourney(scene));
-describe('analysts', () => analystJourneys(scene));
 describe('operators', () => operatorJourneys(scene));
 describe('oversight and data protection', () => oversightJourneys(scene));
 describe('lawyers, guardians, counsellors and identifiers', () => participantJourneys(scene));
@@ -48,4 +46,6 @@ if (FULL_RUN) {
 describe('officers', () => officerJourneys(scene));
 describe('first responders', () => firstResponderJourneys(scene));
 describe('imports', () => importJourneys(scene));
+// After the casework: the analysts' import raises the risk of its destination.
+describe('analysts', () => analystJourneys(scene));
 describe('accessibility', () => accessibilityChecks(scene));

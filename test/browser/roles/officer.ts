@@ -111,6 +111,8 @@ export function officerJourneys(scene: () => Scene): void {
     const caseRef = await registered(mesh, baselineCase(mesh));
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/history`);
     expect(await entersThreat(page, caseRef, 1)).toBe(200);
+    // Typing keeps the revision that was read, so the page must show the new one first.
+    await page.locator('main .status').getByText(saying('terms:state.blocked')).waitFor();
 
     const notes = page.getByRole('region', { name: saying('notes:title') });
     await notes.getByText(saying('notes:none')).waitFor();
