@@ -25,7 +25,7 @@ import { connect } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { testAuditKeyFile } from '@safeguard/testing';
-import { Probe } from '../../../libs/messaging/test/harness.js';
+import { Probe, readyToSend } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from './country-risk.config.js';
 import { CountryRiskModule } from './country-risk.module.js';
 import { reviewsIn } from '../test/running-service.js';
@@ -83,6 +83,7 @@ describe('country-risk', () => {
       { noAck: true },
     );
     intake = await Probe.open(vhost.url);
+    await readyToSend(app);
     await intake.answerFor('intake', { same: false });
     await until(() => Promise.resolve(app.get(RabbitMqClient)));
   });

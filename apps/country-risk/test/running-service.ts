@@ -21,7 +21,7 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type pg from 'pg';
 import request from 'supertest';
-import { Probe } from '../../../libs/messaging/test/harness.js';
+import { Probe, readyToSend } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
 import type { Rulebook } from '../src/rulebook/compile-rulebook.js';
@@ -98,6 +98,7 @@ export class RunningService {
       },
       { noAck: true },
     );
+    await readyToSend(service.app);
     return service;
   }
 

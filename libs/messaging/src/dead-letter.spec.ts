@@ -8,7 +8,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
-import { CountryRiskConsumer, FAST, Probe, Script, submitted, TEST_SCHEMA, plain } from '../test/harness.js';
+import { CountryRiskConsumer, FAST, Probe, readyToSend, Script, submitted, TEST_SCHEMA, plain } from '../test/harness.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import { MessagingModule, RabbitMqServer, Reject } from './index.js';
 
@@ -44,6 +44,7 @@ beforeAll(async () => {
     strategy: (created) => ({ strategy: created.get(RabbitMqServer) }),
   });
   await app.startAllMicroservices();
+  await readyToSend(app);
   script = app.get(Script);
   probe = await Probe.open(vhost.url);
   const bearer = async (sub: string, role: string): Promise<Record<string, string>> => {

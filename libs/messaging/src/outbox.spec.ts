@@ -12,7 +12,7 @@ import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
-import { Probe, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
+import { Probe, readyToSend, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
 import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth, RabbitMqClient } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
@@ -37,7 +37,7 @@ beforeAll(async () => {
   first = await serviceUnderTest({ service: 'intake', amqpUrl: proxy.url, databaseUrl: database.ownerUrl });
   second = await serviceUnderTest({ service: 'intake', amqpUrl: vhost.url, databaseUrl: database.ownerUrl });
   probe = await Probe.open(vhost.url);
-  await until(() => isReady(first) && isReady(second));
+  await Promise.all([readyToSend(first.app), readyToSend(second.app)]);
   tapped = await probe.tap(EVENTS_EXCHANGE, '#');
 });
 

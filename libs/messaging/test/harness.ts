@@ -21,12 +21,14 @@ import { AUDIT_SQL } from '@safeguard/audit';
 import { PersistenceModule } from '@safeguard/persistence';
 import { createService, newId, traceFrom } from '@safeguard/platform';
 import type { Override } from '@safeguard/platform';
-import { testSchema } from '@safeguard/testing';
+import { testSchema, until } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type { ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
 import { envelopeHeaders } from '../src/envelope.js';
 import { MESSAGING_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
+import { Publisher } from '../src/publisher.js';
+import { Resender } from '../src/resender.js';
 import { exchangeOf, requestsQueue } from '../src/topology.js';
 
 /** The library's tables and one effect: the highest revision seen of a case, and how often it was written. */
@@ -136,6 +138,11 @@ export async function serviceUnderTest(options: {
     throw error;
   }
   return { app, script: app.get(Script) };
+}
+
+/** On a new broker, a service starts by resending what it has sent so far. A test that counts messages must wait until that is over. */
+export async function readyToSend(app: NestFastifyApplication): Promise<void> {
+  await until(() => app.get(Publisher).ready && app.get(Resender).isUpToDate);
 }
 
 export function submitted(overrides: Partial<ReturnSubmitted> & { facts?: Facts; evidence?: EvidenceRecord[] } = {}): ReturnSubmitted {

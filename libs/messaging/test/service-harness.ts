@@ -10,9 +10,8 @@ import pg from 'pg';
 import request from 'supertest';
 import { RabbitMqServer } from '../src/index.js';
 import { OutboxRelay } from '../src/outbox.relay.js';
-import { Publisher } from '../src/publisher.js';
 import { lanesOf } from '../src/topology.js';
-import { Probe } from './harness.js';
+import { Probe, readyToSend } from './harness.js';
 
 export type User = Parameters<TestIssuer['token']>[0];
 
@@ -51,7 +50,8 @@ export abstract class ServiceHarness {
     await app.startAllMicroservices();
     await app.listen(0, '127.0.0.1');
     // The queues of its neighbours are declared by its publisher, in the background.
-    await until(() => app.get(RabbitMqServer).consuming && app.get(Publisher).ready);
+    await readyToSend(app);
+    await until(() => app.get(RabbitMqServer).consuming);
     const db = new pg.Pool({ connectionString: database.superUrl, max: 2 });
     db.on('error', () => undefined);
     return { app, clock, database, vhost, issuer, db, probe: await Probe.open(vhost.url) };
