@@ -16,7 +16,7 @@ export function setUpReturns(): void {
     await intake.listen();
   });
   afterAll(() => intake.stop());
-  beforeEach(() => intake.forget());
+  beforeEach(() => intake.forgetEarlierCases());
 }
 
 const tokens = new Map<string, string>();

@@ -83,7 +83,10 @@ export class RunningIntake {
   /** Messages that left or are leaving, by type, oldest first: the audit of what was said. */
   async said(type?: string): Promise<{ type: string; body: Record<string, unknown> }[]> {
     const { rows } = await this.outside.query<{ type: string; body: Record<string, unknown> }>(
-      `SELECT type, body FROM said WHERE $1::text IS NULL OR type = $1 ORDER BY nr`,
+      `SELECT type, body FROM said
+        WHERE ($1::text IS NULL OR type = $1)
+          AND NOT EXISTS (SELECT FROM earlier_case WHERE case_ref = coalesce(body ->> 'caseRef', right(body ->> 'dedupeKey', 36)))
+        ORDER BY nr`,
       [type ?? null],
     );
     return rows;
@@ -94,6 +97,7 @@ export class RunningIntake {
     await this.outside.query(`
       CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb, traceparent text);
       CREATE TABLE seen (outbox_id uuid PRIMARY KEY);
+      CREATE TABLE earlier_case (case_ref text PRIMARY KEY);
       CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
       BEGIN
         INSERT INTO public.seen VALUES (NEW.outbox_id) ON CONFLICT DO NOTHING;
@@ -108,6 +112,12 @@ export class RunningIntake {
 
   async forget(): Promise<void> {
     await this.outside.query('TRUNCATE said');
+  }
+
+  /** Call before a test. The workers go on handling the cases of earlier tests, so `said` leaves those cases out from now on. */
+  async forgetEarlierCases(): Promise<void> {
+    await this.outside.query('INSERT INTO earlier_case SELECT case_ref::text FROM planned_return ON CONFLICT DO NOTHING');
+    await this.forget();
   }
 }
 

@@ -36,7 +36,7 @@ beforeAll(async () => {
   arrivals = intake.app.get(ArrivalService);
 });
 afterAll(() => intake.stop());
-beforeEach(() => intake.forget());
+beforeEach(() => intake.forgetEarlierCases());
 
 const window = [dayFromNow(21), dayFromNow(23)] as const;
 /** Registered; nobody has answered. */

@@ -32,7 +32,7 @@ afterAll(async () => {
   await probe.close();
   await intake.stop();
 });
-beforeEach(() => intake.forget());
+beforeEach(() => intake.forgetEarlierCases());
 
 /** In the place of a service that keeps up. */
 async function takeEventsOf(service: string): Promise<void> {
