@@ -27,7 +27,8 @@ const controlOf = (programs, dataDir, epmdPort, user, node) => ({
 /** Evaluates an Erlang expression in the broker (0.02 s; `rabbitmqctl` would take 0.5 s). The cookie is read from HOME: no secret among arguments. */
 export async function evaluate(control, expression) {
   const env = { ...process.env, HOME: control.home, ERL_EPMD_PORT: String(control.epmdPort), ERL_EPMD_ADDRESS: '127.0.0.1' };
-  const call = run(control.erlCall, ['-n', control.node, '-e'], { env, timeout: 20_000 });
+  // -R asks for a unique node name. Under the fixed default name, one of two simultaneous calls fails.
+  const call = run(control.erlCall, ['-R', '-n', control.node, '-e'], { env, timeout: 20_000 });
   // A program that gave up before it read the question says so by its exit, which fails `call`.
   call.child.stdin.on('error', () => undefined);
   call.child.stdin.end(`${expression}\n`);
