@@ -7,17 +7,19 @@ import type { Json } from './breaking-changes.js';
 type Change = (parts: Json) => unknown;
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url));
-/** The documents of release b92099ab. Never regenerate them to make a test pass. */
-const released = (name: string) => JSON.parse(gunzipSync(read(`released/${name}.json.gz`)).toString());
+/** A document as a release published it. Never regenerate one to make a test pass. */
+const released = (name: string, version = '0.1.0') => JSON.parse(gunzipSync(read(`released/${version}/${name}.json.gz`)).toString());
 
-test('the HTTP API has no breaking change since the release', () => {
-  // test/openapi checks that this file is what the code describes.
-  const current = JSON.parse(read('../../docs/openapi.json').toString());
-  expect(breakingApiChanges(released('openapi'), current)).toEqual([]);
-});
+describe.each(['0.1.0', '0.2.0'])('since release %s', (version) => {
+  test('the HTTP API has no breaking change', () => {
+    // test/openapi checks that this file is what the code describes.
+    const current = JSON.parse(read('../../docs/openapi.json').toString());
+    expect(breakingApiChanges(released('openapi', version), current)).toEqual([]);
+  });
 
-test('the messages have no breaking change since the release', () => {
-  expect(breakingMessageChanges(released('asyncapi'), JSON.parse(asyncApiText()))).toEqual([]);
+  test('the messages have no breaking change', () => {
+    expect(breakingMessageChanges(released('asyncapi', version), JSON.parse(asyncApiText()))).toEqual([]);
+  });
 });
 
 describe('the comparison of HTTP APIs', () => {
