@@ -3,6 +3,7 @@
 partners:
   - organisation: ngo-harbour
     name: Harbour (demonstration)
+    contactPhone: '+1 555 0101'
     status: vetted
     registrationNumber: DEMO-1
     languages: [en, ro, sq, ka, uk, ru]
@@ -22,6 +23,7 @@ partners:
       - { country: UA, label: Demonstration house, premises: [UA-46] }
   - organisation: ngo-lighthouse
     name: Lighthouse (demonstration)
+    contactPhone: '+1 555 0102'
     status: vetted
     registrationNumber: DEMO-2
     languages: [en, fr, ro, sq, ha, yo]
@@ -41,6 +43,7 @@ partners:
   # Has no account: it is asked by mail and answers from there. Serves where load runs send nobody, so that these write no letters.
   - organisation: ngo-village
     name: Village (demonstration)
+    contactPhone: '+1 555 0103'
     status: vetted
     registrationNumber: DEMO-3
     hasAccount: false
@@ -60,6 +63,7 @@ partners:
   # A shelter in host countries, for people who are referred and are not returning.
   - organisation: ngo-haven
     name: Haven (demonstration)
+    contactPhone: '+1 555 0104'
     status: vetted
     registrationNumber: DEMO-4
     languages: [en, fr, nl]

@@ -277,6 +277,8 @@ export class PartnerNameQuestion {
 export class PartnerNameAnswer {
   /** null: there is no such partner. */
   @IsOptional() @IsString() @Length(1, 500) name!: string | null;
+  /** Its number in the directory; null if it has none. Absent in answers of earlier versions. */
+  @IsOptional() @IsString() @Length(1, 100) phone?: string | null;
   /** It is in the directory and need not keep away from the case that was named. Absent where none was, and in answers of earlier versions. */
   @IsOptional() @IsBoolean() mayBeAsked?: boolean;
 }

@@ -93,11 +93,12 @@ export class PartnerService {
     return this.transactions.run(caller, async (tx) => this.shown(caller, await own(tx, partnerId)));
   }
 
-  /** How it is called, and whether it may be sent a link about a case. */
+  /** Its name and number, and whether it may be sent a link about a case. */
   forLetter({ partnerId, caseRef }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      const name = (await readPartner(tx, partnerId))?.name ?? null;
-      return caseRef === undefined ? { name } : { name, mayBeAsked: await mayComeNear(tx, partnerId, caseRef) };
+      const partner = await readPartner(tx, partnerId);
+      const contact = { name: partner?.name ?? null, phone: partner?.contactPhone ?? null };
+      return caseRef === undefined ? contact : { ...contact, mayBeAsked: await mayComeNear(tx, partnerId, caseRef) };
     });
   }
 
