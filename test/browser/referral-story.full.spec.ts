@@ -33,7 +33,7 @@ async function record(worker: Caseworker, button: string | RegExp, fill: (form: 
   await worker.click(worker.page.getByRole('button', { name }));
   const form = worker.page.getByRole('form', { name });
   await fill(form);
-  await worker.click(form.getByRole('button', { name: saying('record-form:save') }));
+  await worker.click(form.getByRole('button', { name: saying('app:form.save') }));
   await form.waitFor({ state: 'detached' });
 }
 

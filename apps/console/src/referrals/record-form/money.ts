@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { minorUnitsIn } from './fields.js';
+import { minorUnitsIn } from '../../shared/form/fields.js';
 
 /** Formats an amount of minor units. */
 export function useMoney(): (amount: number, currency: string) => string {

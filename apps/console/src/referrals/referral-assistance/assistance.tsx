@@ -10,7 +10,7 @@ import { districtsOf, regionName } from '../../shared/ui/regions.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
-import { optionsOf } from '../record-form/fields.js';
+import { optionsOf } from '../../shared/form/fields.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import { hasRole, mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';

@@ -1,5 +1,5 @@
 import type { components } from '../../shared/api/schema.js';
-import type { Typed } from '../record-form/fields.js';
+import type { Typed } from '../../shared/form/fields.js';
 
 export type FormBody = components['schemas']['ReferralFormDto'];
 type Identity = NonNullable<FormBody['identity']>;

@@ -6,8 +6,8 @@ import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { useLanguages } from '../../shared/ui/languages.js';
-import { optionsOf } from '../record-form/fields.js';
-import type { Field, Typed } from '../record-form/fields.js';
+import { optionsOf } from '../../shared/form/fields.js';
+import type { Field, Typed } from '../../shared/form/fields.js';
 import { usePrintLanguages } from '../referral-printouts/languages.js';
 
 /** The vocabulary also has subtypes, such as sectors of labour. They are offered only where one is on record. */

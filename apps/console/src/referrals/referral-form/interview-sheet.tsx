@@ -1,7 +1,7 @@
 import { Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Page } from '../../shared/ui/page.js';
-import type { Field } from '../record-form/fields.js';
+import type { Field } from '../../shared/form/fields.js';
 import { PrintButton } from '../referral-printouts/printout.js';
 import { useFormSections } from './form-fields.js';
 

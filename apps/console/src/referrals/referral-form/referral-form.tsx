@@ -7,10 +7,10 @@ import { useTranslation } from 'react-i18next';
 import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { Failed, Loaded } from '../../shared/ui/loading.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { FieldInputs } from '../record-form/field-inputs.js';
-import { askedOf, bodyOf, localTimeOf, typedOf } from '../record-form/fields.js';
-import type { Field, Typed } from '../record-form/fields.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FieldInputs } from '../../shared/form/field-inputs.js';
+import { askedOf, bodyOf, localTimeOf, typedOf } from '../../shared/form/fields.js';
+import type { Field, Typed } from '../../shared/form/fields.js';
 import type { Mechanism } from '../referral-mechanism/mechanisms.js';
 import { usePrintLanguages } from '../referral-printouts/languages.js';
 import { submissionOf, withOneUrgency } from './form-body.js';
@@ -68,10 +68,10 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
   const anonymous = isAnonymous(typed);
   const isChild = typed['ageGroup'] === 'child' || typed['ageGroup'] === 'in-doubt';
   return (
-    <form
+    <CheckedForm
+      error={error}
       className="referral-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         send(
           'form',
           submit(submissionOf(entered, { sheetVersion: sheets.query.data?.sheetVersion ?? 'unknown', language: sheetLanguage })),
@@ -119,7 +119,6 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
             <Stack mt="xs">{inputs(sections.more)}</Stack>
           </details>
         )}
-        {error !== undefined && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={sending === 'form'} disabled={sending === 'draft'}>
             {t(anonymous ? 'send.anonymous' : 'send')}
@@ -136,7 +135,7 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
           )}
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

@@ -1,6 +1,6 @@
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import { comma } from '../../shared/ui/format.js';
-import { valueAt } from '../record-form/fields.js';
+import { valueAt } from '../../shared/form/fields.js';
 import type { Section } from './form-fields.js';
 
 /** Rows of a summary: the indicators that are present, by dimension. */

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
-import type { Field, Typed } from '../record-form/fields.js';
+import type { Field, Typed } from '../../shared/form/fields.js';
 import type { Mechanism } from '../referral-mechanism/mechanisms.js';
 import { mayRecord } from '../referral/referral.js';
 import type { Referral } from '../referral/referral.js';

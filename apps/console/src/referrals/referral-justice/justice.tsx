@@ -17,8 +17,8 @@ import { Actions } from '../record-form/actions.js';
 import type { Action } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
 import { FieldValues } from '../record-form/field-values.js';
-import { optionsOf, today, typedOf } from '../record-form/fields.js';
-import type { Typed } from '../record-form/fields.js';
+import { optionsOf, today, typedOf } from '../../shared/form/fields.js';
+import type { Typed } from '../../shared/form/fields.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import { mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
@@ -78,7 +78,7 @@ function useJusticeActions(language: string | null | undefined) {
       title: t('witness.record'),
       fields: [
         { name: 'status', kind: 'choice', label: status, options: optionsOf(WITNESS_PROTECTION_STATUSES, answerOf) },
-        { name: 'countries', kind: 'search', label: t('witness.countries'), options: useCountries() },
+        { name: 'countries', kind: 'search', label: t('witness.countries'), options: useCountries(), isOptional: true },
         { name: 'assessedOn', kind: 'day', label: t('witness.assessed'), isOptional: true },
       ],
       complete: (body) => ({ countries: [], ...body }),

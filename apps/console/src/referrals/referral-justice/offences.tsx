@@ -5,7 +5,7 @@ import type { components } from '../../shared/api/schema.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
 import { FieldValues } from '../record-form/field-values.js';
-import { optionsOf, today } from '../record-form/fields.js';
+import { optionsOf, today } from '../../shared/form/fields.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import type { SectionProps } from '../referral/referral.js';
 

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import type { Option } from '../record-form/fields.js';
+import type { Option } from '../../shared/form/fields.js';
 
 /** The languages of the rights sheet and the decision letter, named in the user's language and in their own. */
 export function usePrintLanguages() {

@@ -6,7 +6,7 @@ import { accountName } from '../../cases/history/account.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
-import { optionsOf } from '../record-form/fields.js';
+import { optionsOf } from '../../shared/form/fields.js';
 import { useCommonFields } from './record-fields.js';
 import { CASEWORKERS, hasRole } from './referral.js';
 import type { SectionProps } from './referral.js';

@@ -8,7 +8,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { useOrganisations } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { FieldValues } from '../record-form/field-values.js';
-import type { Field } from '../record-form/fields.js';
+import type { Field } from '../../shared/form/fields.js';
 import { bodyTitleOf, stepTitleOf } from '../referral-mechanism/mechanisms.js';
 import { useCommonFields, useRecordFields } from './record-fields.js';
 import { dataOf } from './referral.js';

@@ -1,7 +1,7 @@
 import { AGE_GROUPS, REFERRAL_CONSENT_CODES } from '@safeguard/vocabulary/referral';
 import { useTranslation } from 'react-i18next';
-import { optionsOf, today } from '../record-form/fields.js';
-import type { Field } from '../record-form/fields.js';
+import { optionsOf, today } from '../../shared/form/fields.js';
+import type { Field } from '../../shared/form/fields.js';
 
 const CONFERENCE_ROLES = [
   ...(['identifier', 'counsellor', 'representative', 'guardian', 'police', 'prosecutor', 'immigration'] as const),

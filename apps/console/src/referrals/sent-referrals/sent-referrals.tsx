@@ -9,7 +9,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { valueAt } from '../record-form/fields.js';
+import { valueAt } from '../../shared/form/fields.js';
 import { ReferenceLinks } from '../referral-mechanism/reference-links.js';
 
 function Draft({ draft: { draftId, form, savedAt, keptUntil } }: { readonly draft: components['schemas']['ReferralDraftView'] }) {

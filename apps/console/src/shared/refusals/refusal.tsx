@@ -15,6 +15,9 @@ function AsSaid({ children }: { readonly children: string }) {
 
 interface Breach {
   readonly key: string;
+  readonly pointer: string;
+  /** The broken rule, without the field's name. */
+  readonly message: ReactNode;
   readonly said: ReactNode;
 }
 
@@ -27,6 +30,11 @@ export function useRefusal(problem: Problem | undefined) {
     // What exactly stands in a file and may not, only the server says.
     const exact = sentence === undefined || !isInForm(breach) ? breach.detail : undefined;
     const key = `${breach.pointer} ${exact ?? sentence}`;
+    const message = (
+      <>
+        {sentence} {exact !== undefined && <AsSaid>{exact}</AsSaid>}
+      </>
+    );
     const said = (
       <>
         {name !== undefined && (
@@ -34,10 +42,10 @@ export function useRefusal(problem: Problem | undefined) {
             <bdi>{name}</bdi>
           </Text>
         )}{' '}
-        {sentence} {exact !== undefined && <AsSaid>{exact}</AsSaid>}
+        {message}
       </>
     );
-    breaches.set(key, { key, said });
+    breaches.set(key, { key, pointer: breach.pointer, message, said });
   }
   return { ...words, detail: detail === undefined ? undefined : <AsSaid>{detail}</AsSaid>, breaches: [...breaches.values()] };
 }
@@ -68,5 +76,10 @@ function FieldRefusal({ problem, pointer }: { readonly problem: Problem; readonl
 export function fieldError(error: unknown, pointer: string): ReactNode {
   const problem = problemOf(error);
   if (problem?.errors?.some((each) => each.pointer === pointer) !== true) return undefined;
-  return <FieldRefusal problem={problem} pointer={pointer} />;
+  // `ErrorSummary` finds the field by this mark.
+  return (
+    <span data-rejected={pointer}>
+      <FieldRefusal problem={problem} pointer={pointer} />
+    </span>
+  );
 }

@@ -1,4 +1,5 @@
 import { Alert, Button, List, Stack, Text } from '@mantine/core';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { problemOf, slugOf } from '../api/problem.js';
 import { useRefusal } from '../refusals/refusal.js';
@@ -21,10 +22,12 @@ interface Props {
   readonly isWrite?: boolean;
   /** For what was read before and could not be read anew: that it may have changed is said too. */
   readonly isOld?: boolean;
+  /** A link to the rejected field, if the form has one. */
+  readonly linkTo?: (pointer: string, message: ReactNode) => ReactNode;
 }
 
 /** What happened, whether anything was saved, what to do. Fields that a form shows by themselves need not be repeated. */
-export function ProblemNotice({ error, retry, isWrite = false, isOld = false }: Props) {
+export function ProblemNotice({ error, retry, isWrite = false, isOld = false, linkTo }: Props) {
   const { t } = useTranslation();
   const problem = problemOf(error);
   const { isReady, title, detail, breaches, advice } = useRefusal(problem);
@@ -35,9 +38,9 @@ export function ProblemNotice({ error, retry, isWrite = false, isOld = false }: 
       <Stack gap="xs">
         {detail !== undefined && <Text size="sm">{detail}</Text>}
         {breaches.length > 0 && (
-          <List size="sm">
-            {breaches.map(({ key, said }) => (
-              <List.Item key={key}>{said}</List.Item>
+          <List size="sm" spacing={6}>
+            {breaches.map(({ key, pointer, message, said }) => (
+              <List.Item key={key}>{linkTo?.(pointer, message) ?? said}</List.Item>
             ))}
           </List>
         )}

@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react';
+
 export interface Option {
   readonly value: string;
   readonly label: string;
@@ -8,8 +10,19 @@ export interface Typed {
   readonly [name: string]: string | boolean | readonly string[] | readonly Typed[] | undefined;
 }
 
+/** What a field of the kind `custom` passes to its control. */
+export interface ControlProps {
+  readonly label: string;
+  readonly description?: string;
+  readonly error: ReactNode;
+  readonly required: boolean;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
 type Kind =
-  | { readonly kind: 'line' | 'text' | 'reasons' | 'email' | 'day' | 'instant' | 'count' | 'flag' }
+  | { readonly kind: 'custom'; readonly render: (control: ControlProps, typed: Typed) => ReactNode }
+  | { readonly kind: 'line' | 'text' | 'reasons' | 'email' | 'tel' | 'day' | 'instant' | 'count' | 'flag' }
   /** `choice`: radio buttons. `select`: a drop-down list. `choices`: check boxes. `search`: several of many. */
   | { readonly kind: 'choice' | 'select' | 'choices' | 'search'; readonly options: readonly Option[] }
   /** Sent as true or false. */
@@ -26,6 +39,11 @@ export type Field<Name extends string = string> = Kind & {
   readonly hint?: string;
   readonly isOptional?: boolean;
   readonly initial?: Typed[string];
+  /** Limits: the length of a text, the value of a number, or a date as its field takes it. */
+  readonly min?: number | string;
+  readonly max?: number | string;
+  /** A further check before sending. Returns the message if it fails. */
+  readonly check?: (typed: Typed) => string | undefined;
   /** A field that is not asked is not sent either. */
   readonly isAsked?: (typed: Typed) => boolean;
 };

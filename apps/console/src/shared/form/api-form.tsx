@@ -1,0 +1,139 @@
+import { Button, Group, Stack, Text, Title } from '@mantine/core';
+import { useId } from 'react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import type { paths } from '../api/schema.js';
+import { useKept } from '../ui/form-state.js';
+import { ProveIdentity } from '../ui/prove-identity.js';
+import { CheckedForm } from './checked-form.js';
+import { conflictsOf, editsAfter, NO_EDITS } from './edits.js';
+import { FieldInputs } from './field-inputs.js';
+import { bodyOf, initialOf } from './fields.js';
+import type { Field, Typed } from './fields.js';
+
+type Method = 'post' | 'put' | 'patch' | 'delete';
+type PathWith<Verb extends Method> = { [Path in keyof paths]: paths[Path] extends Record<Verb, object> ? Path : never }[keyof paths];
+type JsonIn<Part> = Part extends { content: { 'application/json': infer Json } } ? Json : never;
+type RequestOf<Operation> = Operation extends { requestBody?: infer Request } ? JsonIn<Request> : never;
+type AnswerOf<Operation> = Operation extends { responses: infer Answers } ? JsonIn<Answers[keyof Answers & (200 | 201 | 202)]> : never;
+type PropertyOf<Operation> = keyof RequestOf<Operation> & string;
+
+/** Everything about a form except its route and fields. */
+export interface FormOptions {
+  /** The parameters in the path. */
+  readonly params?: Readonly<Record<string, string | number>> | undefined;
+  /** Sent as `If-Match`. A field that both the user and a colleague changed is then pointed out before it is overwritten. */
+  readonly revision?: number | undefined;
+  /** What is on record (see `typedOf`). Fields that the user has not changed follow it. */
+  readonly initial?: Typed | undefined;
+  /** Tells apart forms with the same route, parameters and title, for keeping their input. */
+  readonly name?: string;
+  readonly title?: string;
+  readonly titleOrder?: 2 | 3 | 4;
+  readonly hint?: string | undefined;
+  /** The label of the button; "Save" by default. */
+  readonly submit?: string;
+  /** The user must have signed in recently. */
+  readonly needsProof?: boolean | undefined;
+  /** Adds a button that discards the input. */
+  readonly onCancel?: () => void;
+  /** Shown between the fields and the buttons, such as a warning. */
+  readonly children?: ReactNode | ((typed: Typed) => ReactNode);
+}
+
+/** The compiler checks field names against the API, unless `toBody` makes another body of them. */
+type Content<Operation> =
+  | { readonly fields: readonly Field<PropertyOf<Operation> | `${PropertyOf<Operation>}.${string}`>[]; readonly toBody?: undefined }
+  | { readonly fields: readonly Field[]; readonly toBody: (entered: Record<string, unknown>, typed: Typed) => object };
+
+type Props<Verb extends Method, Path extends PathWith<Verb>> = FormOptions &
+  NoInfer<Content<paths[Path][Verb]>> & {
+    readonly method: Verb;
+    readonly path: Path;
+    /** Properties of the body that the user does not enter. */
+    readonly fixed?: NoInfer<Partial<RequestOf<paths[Path][Verb]>>> | undefined;
+    readonly onDone?: ((answer: NoInfer<AnswerOf<paths[Path][Verb]>>) => void) | undefined;
+  };
+
+/** All routes are called alike, so this one gives the types inside. */
+type Example = '/api/referrals/{referralId}/closing';
+
+function Form({ name, ...props }: Props<'post', Example> & { readonly name: string }) {
+  const { method, path, params, revision, fields, fixed, toBody, initial, title, titleOrder = 3, hint, onCancel, children } = props;
+  const { t } = useTranslation();
+  const heading = useId();
+  const [edits, keep, forget] = useKept(name, NO_EDITS);
+  const write = api.useMutation(method, path);
+  const recorded = { ...initialOf(fields), ...initial };
+  const typed = { ...recorded, ...edits.typed };
+  const conflicts = revision === undefined ? {} : conflictsOf(edits, recorded);
+
+  const send = async (): Promise<void> => {
+    const entered = { ...bodyOf(fields, typed), ...fixed };
+    const header = revision === undefined ? {} : { 'If-Match': `"${String(revision)}"` };
+    const request = { params: { path: params, header }, body: toBody?.(entered, typed) ?? entered };
+    const answer = await write.mutateAsync(request as never).then(
+      (value) => ({ value }),
+      () => undefined, // shown in the summary
+    );
+    if (answer === undefined) return;
+    forget();
+    props.onDone?.(answer.value);
+  };
+  /** The summary has now shown the colleague's values, so the next attempt may overwrite them. */
+  const acknowledgeConflicts = (): void => {
+    if (Object.keys(conflicts).length > 0) keep({ ...edits, replaced: { ...edits.replaced, ...conflicts } });
+  };
+  return (
+    <CheckedForm
+      className="api-form"
+      aria-labelledby={title === undefined ? undefined : heading}
+      error={write.error}
+      onSubmit={() => void send()}
+      onInvalid={acknowledgeConflicts}
+    >
+      <Stack>
+        {title !== undefined && (
+          <Title order={titleOrder} size={titleOrder === 2 ? 'h2' : 'h5'} id={heading}>
+            {title}
+          </Title>
+        )}
+        {hint !== undefined && <Text size="sm">{hint}</Text>}
+        {props.needsProof === true && <ProveIdentity />}
+        <FieldInputs
+          fields={fields}
+          typed={typed}
+          conflicts={conflicts}
+          error={write.error}
+          onChange={(next) => keep(editsAfter(edits, recorded, next))}
+        />
+        {typeof children === 'function' ? children(typed) : children}
+        <Group>
+          <Button type="submit" loading={write.isPending}>
+            {props.submit ?? t('form.save')}
+          </Button>
+          {onCancel !== undefined && (
+            <Button
+              variant="default"
+              onClick={() => {
+                forget();
+                onCancel();
+              }}
+            >
+              {t('form.cancel')}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </CheckedForm>
+  );
+}
+
+/** A form for one write of the API. Its input survives navigation, a refusal and a conflict, until it is saved or cancelled. */
+export function ApiForm<Verb extends Method, Path extends PathWith<Verb>>(props: Props<Verb, Path>) {
+  const form = props as unknown as Props<'post', Example>;
+  // The parameters are part of the name, so `isTypedAbout` finds a case's forms.
+  const name = JSON.stringify([form.method, form.path, form.params, form.name ?? form.title]);
+  return <Form key={name} {...form} name={name} />;
+}

@@ -1,0 +1,29 @@
+import { written } from '../ui/merge-edits.js';
+import type { Typed } from './fields.js';
+
+/** The fields that the user changed, each with the recorded value that it replaces. All others follow the record. */
+export interface Edits {
+  readonly typed: Typed;
+  readonly replaced: Typed;
+}
+
+export const NO_EDITS: Edits = { typed: {}, replaced: {} };
+
+const differ = (one: Typed[string], other: Typed[string]): boolean => written(one ?? '') !== written(other ?? '');
+
+/** The edits once the form shows `next`. */
+export function editsAfter(edits: Edits, recorded: Typed, next: Typed): Edits {
+  const names = Object.keys(next).filter((name) => name in edits.typed || differ(next[name], recorded[name]));
+  return {
+    typed: Object.fromEntries(names.map((name) => [name, next[name]])),
+    replaced: Object.fromEntries(names.map((name) => [name, (name in edits.replaced ? edits.replaced : recorded)[name]])),
+  };
+}
+
+/** The recorded values that somebody else has entered since, and that saving would overwrite. */
+export const conflictsOf = ({ typed, replaced }: Edits, recorded: Typed): Typed =>
+  Object.fromEntries(
+    Object.keys(typed)
+      .filter((name) => differ(recorded[name], replaced[name]) && differ(recorded[name], typed[name]))
+      .map((name) => [name, recorded[name]]),
+  );
