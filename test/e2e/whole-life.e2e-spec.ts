@@ -463,8 +463,8 @@ inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
   await told('otto.operator', 'AL-46');
 });
 
-/** The specs of assistance and of transnational packages raise these. */
-const RAISED_ELSEWHERE = ['AL-56', 'AL-57'];
+/** The specs of assistance, transnational packages and refusal raise these. */
+const RAISED_ELSEWHERE = ['AL-56', 'AL-57', 'AL-65'];
 
 inFullRun('no alert of the catalogue was left out, apart from assistance and packages', () => {
   expect([...heard].sort()).toEqual(ALERT_CODES.filter((code) => !RAISED_ELSEWHERE.includes(code)).sort());

@@ -144,7 +144,7 @@ guidance:
     question: Individual risk assessment. Has a qualified assessor assessed the risks for this person and destination, after a confidential interview?
     sources: ODIHR P1; CETS 16(2); UNP 11; UNG 6; Rantsev
     whose: counsellor
-    nextStep: Offer a confidential interview and obtain the assessment (EV-01) from a trained assessor. Replace any adverse safety plan (EV-02).
+    nextStep: Offer a confidential interview and obtain the assessment (EV-01) from a trained assessor.
   SG-03:
     question: Risk of re-trafficking. Are the traffickers or their associates at the destination, or able to locate the person?
     sources: ECHR 4; Rantsev; CETS 12(2), 16(5); UNHCR 7
@@ -190,11 +190,16 @@ guidance:
     sources: ECHR 3; Sufi; ODIHR P1
     whose: analyst
     nextStep: 'Wait for the regional assessment (EV-06): is this region or the route affected?'
+    ifUnanswered:
+      nextStep: Find out whether there is a conflict or disaster. If there is, obtain the regional assessment (EV-06).
   SG-12:
     question: Non-return advisory (forced return). Is this a forced return to a place under a non-return advisory?
     sources: RC 33; UNHCR positions
     whose: officer
     nextStep: 'No forced return while the advisory is in force: refuse, or wait.'
+    ifUnanswered:
+      whose: analyst
+      nextStep: Find out whether a non-return advisory applies, and whether the return is forced.
   SG-13:
     question: Non-return advisory (voluntary return). Is this a voluntary return to a place under a non-return advisory?
     sources: UNHCR positions; UDHR 13(2)
@@ -205,6 +210,9 @@ guidance:
     sources: RD 9; ODIHR P1, P3
     whose: senior-officer
     nextStep: Wait until the body that ordered the moratorium lifts it.
+    ifUnanswered:
+      whose: analyst
+      nextStep: Nobody has checked this yet. Record the check for suspension orders on the destination.
   SG-15:
     question: Incomplete country information. Are indicators for the destination missing or out of date?
     sources: ours; ODIHR P1
@@ -215,6 +223,8 @@ guidance:
     sources: CETS 10(2); UNG 2; ODIHR P2; S.M.
     whose: competent-authority
     nextStep: Complete victim identification first, including any challenge.
+    ifUnanswered:
+      nextStep: Record the type of return and the status of victim identification (EV-07).
   SG-17:
     question: Victim identification pending (voluntary return). Is victim identification still pending in a voluntary return?
     sources: CETS 10; ODIHR P2
@@ -225,6 +235,8 @@ guidance:
     sources: CETS 13(1); EU 2004/81 6; O.T.E.; ODIHR P2
     whose: competent-authority
     nextStep: Offer the recovery and reflection period and let it run.
+    ifUnanswered:
+      nextStep: Record the type of return and the status of the recovery and reflection period (EV-08).
   SG-19:
     question: Recovery and reflection period (voluntary return). Has the person been informed of the recovery and reflection period, and do they still wish to return?
     sources: CETS 13; ODIHR P2
@@ -235,11 +247,15 @@ guidance:
     sources: RC 33; CETS 40(4); PP 14; EU 11(6); UNHCR 7; GRETA 2020
     whose: lawyer
     nextStep: Wait for the asylum claim; a person who prefers to leave may end it, advised by a lawyer (EV-09, EV-11).
+    ifUnanswered:
+      nextStep: Record the asylum status (EV-09), and whether another State has taken over any claim.
   SG-21:
     question: Legal basis and right of appeal. Is an appeal pending or still possible, an interim measure in force, or an enforceable decision missing?
     sources: ECHR 13, 34; ECHR-P7 1; ICCPR 13; RD 9, 12, 13
     whose: lawyer
     nextStep: Wait for the appeal, its time limit or the interim measure; record the decision (EV-10).
+    ifUnanswered:
+      nextStep: Record the type of return and, for a forced return, the return decision and any appeal (EV-10).
   SG-22:
     question: Legal aid and interpretation. Did the person receive legal aid and interpretation before the decision?
     sources: CETS 12(1), 15(2); EU 12(2); RD 13(4); ODIHR P2
@@ -301,7 +317,7 @@ guidance:
     whose: partner
     nextStep: Bring the person in contact with the caseworker before travel (SV-23).
   SG-34:
-    question: Confirmed reintegration support. Is every required service confirmed for the travel dates?
+    question: Reintegration support. Is every required service confirmed for the travel dates?
     sources: CETS 16(5), 16(6); UNG 6; ODIHR P5
     whose: partner
     nextStep: Have every required service confirmed for the planned date.
@@ -360,8 +376,10 @@ guidance:
     sources: ours; ECHR 3, 4; UNHCR 7; TD&AD
     whose: officer
     nextStep: 'No forced return with two grave risk factors: refuse, and refer the person for protection.'
+    ifUnanswered:
+      nextStep: Record the type of return and the individual risk assessment (EV-01).
   SG-46:
     question: Critical risk (forced return). For a forced return at critical risk, does the case show why return is nevertheless safe?
     sources: ours; ECHR 3, 4; ODIHR P1, P3
     whose: senior-officer
-    nextStep: 'Show why return is nevertheless safe: EV-01, EV-03, EV-31 and the senior note (EV-34).'
+    nextStep: Refusal is the expected decision. Any other needs EV-01, EV-03, EV-31 and the senior note (EV-34).

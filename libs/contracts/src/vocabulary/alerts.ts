@@ -427,6 +427,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'monitor',
   },
+  'AL-65': {
+    trigger: 'a return was refused and the person was referred for protection',
+    severity: 'high',
+    audience: ['senior-officer', 'representative', 'guardian'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

@@ -69,6 +69,19 @@ test('a bar that stands whatever is found says refuse; a missing paper says obta
   expect(nextStep(open('SG-22'))).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
 });
 
+test('a destination that nobody has checked waits for the analyst, and announces no moratorium or advisory', () => {
+  const unchecked = [open('SG-12'), open('SG-13'), open('SG-14'), open('SG-34', { awaits: ['SV-01'] })];
+  const turn = whoseTurn(standing, derived('blocked', { openSafeguards: unchecked }), NOW);
+  expect(turn).toMatchObject({ whose: 'analyst', codes: ['SG-12', 'SG-34', 'SG-14'] });
+  expect(nextStep(open('SG-14'))).toEqual({ whose: 'analyst', step: expect.stringContaining('Nobody has checked') });
+  expect(nextStep(open('SG-14', { standing: 'adverse' }))).toEqual({ whose: 'senior-officer', step: expect.stringContaining('lifts it') });
+});
+
+test('a missing regional assessment comes before the support that partners have yet to confirm', () => {
+  const state = derived('blocked', { openSafeguards: [open('SG-34', { awaits: ['SV-01'] }), open('SG-09')] });
+  expect(whoseTurn(standing, state, NOW)).toMatchObject({ whose: 'analyst', codes: ['SG-09', 'SG-34'] });
+});
+
 test('a safeguard that awaits services names them', () => {
   expect(nextStep(open('SG-04', { awaits: ['SV-18'] }))).toEqual({
     whose: 'partner-coordinator',

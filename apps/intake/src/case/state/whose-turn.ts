@@ -80,7 +80,8 @@ export function nextStep(open: OpenSafeguard): { readonly whose: string; readonl
   }
   if (open.standing === 'adverse' && open.effect === 'absolute-bar') return { whose: 'officer', step: REFUSE };
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
-  const { whose, nextStep: step } = PROCESS_RULES.guidance[open.code];
+  const guidance = PROCESS_RULES.guidance[open.code];
+  const { whose, nextStep: step } = { ...guidance, ...(open.standing === 'unanswered' && guidance.ifUnanswered) };
   return open.standing === 'adverse'
     ? { whose, step: `An adverse finding is on file, and only later evidence of the same kind can supersede it. ${step}` }
     : { whose, step };
@@ -103,13 +104,17 @@ function inHandOf(whose: string, { asked }: CaseSnapshot, at: Date): string {
 
 const LEVEL_DRIVEN: readonly string[] = ['SG-44', 'SG-46'];
 
-/** A case conference that only the unknown destination level calls for. The analyst's data may make it unnecessary, so nobody convenes it yet. */
+/**
+ * A case conference that only the unknown destination level calls for, or counselling on an advisory that nobody has looked up.
+ * The analyst's data may make it unnecessary, so nobody arranges it yet.
+ */
 export function awaitsCountryData({ review }: CaseSnapshot, open: readonly OpenSafeguard[], { code, standing }: OpenSafeguard): boolean {
+  if (code === 'SG-13' && standing === 'unanswered') return open.some((other) => other.code === 'SG-14' && other.standing === 'unanswered');
   if (!LEVEL_DRIVEN.includes(code) || standing === 'adverse' || review?.destinationLevel !== 'unknown' || review.child) return false;
   return ['low', 'moderate'].includes(review.individualLevel) && open.some((other) => other.code === 'SG-15');
 }
 
-/** What the officer can go on with speaks before what a senior officer concludes, and that before what others have in hand. */
+/** The officer's work comes first, then a senior officer's, then that of others. Partners' confirmations come last: they follow the assessment. */
 function openTurn(standing: CaseSnapshot, open: readonly OpenSafeguard[], at: Date): Turn {
   const inTheWay = [...open]
     .filter((safeguard) => safeguard.effect !== 'advisory' && !awaitsCountryData(standing, open, safeguard))
@@ -120,7 +125,7 @@ function openTurn(standing: CaseSnapshot, open: readonly OpenSafeguard[], at: Da
       whose: inHandOf(nextStep(safeguard).whose, standing, at),
     }));
   const of = (role: string) => inTheWay.find(({ whose }) => whose === role);
-  const first = of('officer') ?? of('senior-officer') ?? inTheWay[0];
+  const first = of('officer') ?? of('senior-officer') ?? inTheWay.find(({ whose }) => whose !== 'partner-coordinator') ?? inTheWay[0];
   if (first === undefined) return turn('other', 'officer', 'A condition other than the safeguards is not met. See the reasons.');
   const { whose, step } = first;
   const others = inTheWay.length === 1 ? '' : ` ${String(inTheWay.length - 1)} more ${inTheWay.length === 2 ? 'is' : 'are'} open.`;

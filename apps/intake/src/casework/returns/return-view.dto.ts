@@ -48,6 +48,8 @@ export class OpenSafeguardView {
   @ApiProperty({ type: String, nullable: true }) question!: string | null;
   @ApiProperty({ enum: ['absolute-bar', 'blocks', 'senior-review', 'advisory'] }) effect!: string;
   @ApiProperty({ enum: STANDINGS }) standing!: string;
+  /** Set for a legal bar whose ground is stated. `adverse` prohibits the return; `pending` awaits a procedure or examination. */
+  @ApiProperty({ enum: ['adverse', 'pending'], type: String, nullable: true }) bar!: 'adverse' | 'pending' | null;
   /** Services whose confirmation would answer it. */
   @ApiProperty(SERVICES_OF) awaits!: readonly ServiceCode[];
   @ApiProperty({ type: String, nullable: true }) source!: string | null;

@@ -41,6 +41,7 @@ export class EarlierRefusalView {
   @ApiProperty(TIME) refusedAt!: string;
   /** Taken back as a mistake: its reasons are left out. */
   @ApiProperty() retracted!: boolean;
+  @ApiProperty() referredForProtection!: boolean;
 }
 
 export class DecisionOutlookView {

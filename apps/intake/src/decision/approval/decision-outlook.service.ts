@@ -87,6 +87,7 @@ export class DecisionOutlookService {
           unreadable: isUnreadable(refusal, said(refusal)),
           refusedAt: refusal.refusedAt.toISOString(),
           retracted: refusal.retracted,
+          referredForProtection: refusal.referredForProtection,
         })),
       });
       return { returnId, written, lasting, viewWith };

@@ -6,6 +6,7 @@ import {
   ArrayMinSize,
   ArrayUnique,
   IsArray,
+  IsBoolean,
   IsIn,
   IsInt,
   IsOptional,
@@ -47,6 +48,12 @@ export class DecisionDto {
   @IsString()
   @IsReasons(20, 4000)
   reasons!: string;
+
+  /** With a refusal: asks the senior officers, lawyer and guardian to seek protection for the person (AL-65). */
+  @ApiPropertyOptional()
+  @IsOptional()
+  @IsBoolean()
+  referForProtection?: boolean;
 
   /** Approvals answer every open advisory safeguard and, from `elevated` on, every counted factor. */
   @ApiPropertyOptional({ type: [AnswerDto] })

@@ -109,13 +109,14 @@ interface Refusal {
   readonly sealed: Buffer | null;
   readonly refusedAt: Date;
   readonly retracted: boolean;
+  readonly referredForProtection: boolean;
 }
 
 /** Refusals of this return, oldest first. One that was taken back comes without its words: they may be about somebody else. */
 export function refusalsOf(tx: Tx, returnId: string): Promise<Refusal[]> {
   return tx.query<Refusal[]>(
     `SELECT d.act_id AS "actId", CASE WHEN x.act_id IS NULL THEN a.sealed END AS sealed, d.decided_at AS "refusedAt",
-            x.act_id IS NOT NULL AS retracted
+            x.act_id IS NOT NULL AS retracted, a.payload @> '{"referredForProtection": true}' AS "referredForProtection"
        FROM decision d JOIN act a ON a.act_id = d.act_id LEFT JOIN act x ON x.return_id = $1 AND x.retracts = d.act_id
       WHERE d.return_id = $1 AND d.outcome = 'refuse' ORDER BY d.revision, d.attempt`,
     [returnId],

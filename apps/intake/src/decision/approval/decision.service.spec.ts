@@ -510,6 +510,19 @@ describe('refusal', () => {
     expect(intake.countryRisk.neighbour.questions).toEqual([]);
   });
 
+  test('can refer the person for protection, which alerts those who seek it and stays on record', async () => {
+    const file = await intake.given();
+    const approval = await intake.act('olga.officer', file, 'decision', { ...APPROVE, referForProtection: true });
+    expect([approval.status, approval.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '#/referForProtection' })]]);
+    const refusal = await intake.act('olga.officer', file, 'decision', { ...REFUSE, referForProtection: true });
+    expect(refusal.body).toMatchObject({ state: 'refused' });
+    expect(await intake.alert('AL-65', file)).toMatchObject({
+      audience: expect.arrayContaining([expect.objectContaining({ role: 'senior-officer' })]),
+    });
+    const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}/decision`);
+    expect(body.refusals).toMatchObject([{ referredForProtection: true }]);
+  });
+
   test('ends an approval, and a later revision opens the case again without it', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);

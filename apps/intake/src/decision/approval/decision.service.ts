@@ -73,6 +73,8 @@ export class DecisionService {
    * `separation-of-duties` 403, `standing-unknown` 503, `invalid-fields` 422 for answers that are missing.
    */
   async approve(caller: Caller, caseRef: string, revision: number, dto: DecisionDto): Promise<Decided & CaseAnswer> {
+    if (dto.referForProtection === true)
+      throw new FieldProblems([{ pointer: '#/referForProtection', rule: 'forbidden', detail: 'is allowed only with a refusal' }]);
     const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.decide' } as const;
     const refuse = (tx: Tx, standing: CaseSnapshot, now: Date) => this.refuseSigning(tx, caller, standing, 'first', now);
     const live = await this.freshness.ask(caller, of, refuse);
@@ -119,7 +121,8 @@ export class DecisionService {
 
   /** Open at every level, in every state before departure, with or without a review (docs/concepts/decisions.md). */
   refuse(caller: Caller, caseRef: string, revision: number, dto: DecisionDto): Promise<Decided & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.decide' }, async (tx, standing) => {
+    return this.cases.perform(caller, { caseRef, revision, right: 'return.decide' }, async (tx, standing, now) => {
+      const isReferred = dto.referForProtection === true;
       const attempt = await nextAttempt(tx, standing.returnId, revision);
       const vault = await this.vault.vaultOf(standing.returnId);
       const recorded = await this.acts.record(tx, standing, {
@@ -128,6 +131,7 @@ export class DecisionService {
         right: 'return.decide',
         reasons: dto.reasons,
         text: { answers: dto.answers },
+        ...(isReferred && { payload: { referredForProtection: true } }),
         vault,
         logged: signedOf(standing, { attempt, answers: dto.answers ?? [], approves: false }),
         ...(dto.document === undefined ? {} : { details: { document: dto.document } }),
@@ -139,7 +143,8 @@ export class DecisionService {
         answers: answersOf(vault, dto.answers),
       });
       const announcement = { returnId: standing.returnId, build: (about: object) => messageOf(ReturnRefused, about as ReturnRefused) };
-      return { result: { actId: recorded.actId, approved: false, secondApprovalDueAt: null }, announcements: [announcement] };
+      const alerts = isReferred ? [raised('AL-65', standing, { at: now, subject: subjectOf(recorded.actId) })] : [];
+      return { result: { actId: recorded.actId, approved: false, secondApprovalDueAt: null }, announcements: [announcement], alerts };
     });
   }
 

@@ -49,7 +49,12 @@ export interface ProcessRules {
     readonly conclusions: readonly Conclusion[];
     readonly evidence: readonly { readonly kinds: readonly EvidenceKind[]; readonly risks: Risks }[];
   };
-  readonly guidance: Readonly<Record<SafeguardCode, Readonly<Record<'question' | 'sources' | 'whose' | 'nextStep', string>>>>;
+  readonly guidance: Readonly<Record<SafeguardCode, Guidance>>;
+}
+
+interface Guidance extends Readonly<Record<'question' | 'sources' | 'whose' | 'nextStep', string>> {
+  /** Replaces a next step that presumes a finding, while nothing has been found. */
+  readonly ifUnanswered?: { readonly whose?: string; readonly nextStep: string };
 }
 
 type Content = Omit<ProcessRules, 'digest'>;

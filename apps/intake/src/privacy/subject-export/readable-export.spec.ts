@@ -50,7 +50,7 @@ const RECORD = {
 test('codes are told in words, and those that people ask for by telephone stand behind', async () => {
   const page = await pageOf(RECORD, { accesses: [[{ action: 'return.read-file' }], [{ action: 'person.export', roles: ['partner'] }]] });
   for (const words of [
-    'Confirmed reintegration support (SG-34)',
+    'Reintegration support (SG-34)',
     'Fitness-to-travel certificate (EV-17)',
     'Return approved: second signature',
     'Follow-up visits or calls after return (CN-05)',

@@ -271,7 +271,7 @@ test('a word in every field of a case, and each is found again in the export and
   ).toEqual([]);
   const page = (await intake.get('rita.representative', `${path}/subject-export/page`)).text;
   expect(missing(page.replaceAll('&#34;', '"')).filter((each) => !each.startsWith('"'))).toEqual(ofAnother);
-  expect(page).toContain('Confirmed reintegration support (SG-34)');
+  expect(page).toContain('Reintegration support (SG-34)');
   expect(page).not.toContain('<span lang="en">'); // a field without words
 });
 
