@@ -23,6 +23,11 @@ interface Look {
   readonly width?: number;
 }
 
+interface Visit extends Omit<Look, 'scheme'> {
+  /** Signs in with an empty cache, even if the user already has a page. */
+  readonly fresh?: boolean;
+}
+
 /** A long run outlives a sign-in: first what needs a fresh one is refused, then the session ends. */
 const KEPT_MS = 180_000;
 
@@ -50,10 +55,10 @@ export class ConsoleInBrowser {
   }
 
   /** The page of somebody who signed in before, led to `path`; a new one when they have no recent one in this language. */
-  async at(user: DemoUserName, path = '/', { language = 'en', width = DESK.width }: Omit<Look, 'scheme'> = {}): Promise<Page> {
+  async at(user: DemoUserName, path = '/', { language = 'en', width = DESK.width, fresh = false }: Visit = {}): Promise<Page> {
     const whose = `${user} ${language}`;
     const own = this.pages.get(whose);
-    if (own === undefined || own.page.isClosed() || Date.now() - own.since > KEPT_MS) {
+    if (fresh || own === undefined || own.page.isClosed() || Date.now() - own.since > KEPT_MS) {
       const page = await this.signIn(user, path, { language, width });
       this.pages.set(whose, { page, since: Date.now() });
       return page;
@@ -110,6 +115,17 @@ export class ConsoleInBrowser {
   async lookAway(): Promise<void> {
     const pages = this.browser.contexts().flatMap((context) => context.pages());
     await Promise.all(pages.map((page) => page.evaluate("history.pushState(null, '', '/nowhere')")));
+  }
+
+  /** Between two tests: closes the pages that `at` will not return again, and removes mocked routes from the others. */
+  async tidyUp(): Promise<void> {
+    const reusable = [...this.pages.values()].filter(({ since }) => Date.now() - since <= KEPT_MS).map(({ page }) => page);
+    await Promise.all(
+      this.browser.contexts().map((context) => {
+        const page = context.pages().find((each) => reusable.includes(each));
+        return page === undefined ? context.close() : page.unrouteAll({ behavior: 'ignoreErrors' });
+      }),
+    );
   }
 
   /** Closes whatever is open: after hours or days went by, or where somebody's session ended. */

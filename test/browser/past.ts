@@ -5,8 +5,8 @@ const parts = (...counts: readonly (readonly [string, number | null])[]) => ({
   parts: counts.map(([code, count]) => ({ code, count })),
 });
 
-/** What a system has that has run for a while: a quarter that is over, with small numbers taken out, and a month of records to draw from. */
-export async function letTimePass(mesh: Mesh): Promise<void> {
+/** A quarter that is over, with small counts suppressed. */
+export async function closeQuarter(mesh: Mesh): Promise<void> {
   const figures = {
     registered: 412,
     reviewed: 398,
@@ -32,10 +32,20 @@ export async function letTimePass(mesh: Mesh): Promise<void> {
     `INSERT INTO kept_quarter (quarter_from, counts, kept_at) VALUES ('2026-01-01Z', $1, now()) ON CONFLICT DO NOTHING`,
     [JSON.stringify(destinations)],
   );
+}
+
+/** Closes the current month, so that a monitor can draw a sample of its evidence. Register a case first. */
+export async function closeMonth(mesh: Mesh): Promise<void> {
   await mesh.rows(
     'intake',
     `INSERT INTO document_sample (month, population, population_digest, commitment, closed_at)
      SELECT m::date, e.population, e.digest, repeat('0', 64), now()
        FROM date_trunc('month', now()) m, evidence_of_month(m::date::timestamp AT TIME ZONE 'UTC') e ON CONFLICT DO NOTHING`,
   );
+}
+
+/** What a system has after running for a while. */
+export async function letTimePass(mesh: Mesh): Promise<void> {
+  await closeQuarter(mesh);
+  await closeMonth(mesh);
 }

@@ -1,7 +1,5 @@
 import { FULL_RUN } from '@safeguard/testing';
-import { baselineCase, inState, registered } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
-import { letTimePass } from './past.js';
 import { accessibilityChecks } from './roles/accessibility.js';
 import { analystJourneys } from './roles/analyst.js';
 import { participantJourneys } from './roles/case-participants.js';
@@ -20,18 +18,17 @@ import type { Scene } from './roles/support.js';
 
 // One system and one browser serve all roles: starting them costs more than most journeys.
 let consoles: ConsoleInBrowser;
-let caseRef = '';
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start();
-  caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
-  await inState(consoles.mesh, caseRef, 'awaiting-support');
-  await letTimePass(consoles.mesh);
 });
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.complained()).toEqual([]));
-beforeEach(() => consoles.lookAway());
+beforeEach(async () => {
+  await consoles.tidyUp();
+  await consoles.lookAway();
+});
 
-const scene = (): Scene => ({ consoles, caseRef });
+const scene = (): Scene => ({ consoles });
 describe('partners', () => partnerJourneys(scene));
 describe('monitors', () => monitorJourneys(scene));
 describe('liaisons', () => liaisonJourneys(scene));
@@ -46,6 +43,5 @@ if (FULL_RUN) {
 describe('officers', () => officerJourneys(scene));
 describe('first responders', () => firstResponderJourneys(scene));
 describe('imports', () => importJourneys(scene));
-// After the casework: the analysts' import raises the risk of its destination.
 describe('analysts', () => analystJourneys(scene));
 describe('accessibility', () => accessibilityChecks(scene));

@@ -1,4 +1,6 @@
 import { FULL_RUN, inFullRun } from '@safeguard/testing';
+import { ready } from '../../e2e/cases.js';
+import type { Mesh } from '../../e2e/mesh.js';
 import { answerWith, neverSpoilt } from '../answers.js';
 import { cutShort, show, sticksOut } from '../browser.js';
 import { nextStep } from '../case-tabs.js';
@@ -6,14 +8,25 @@ import { examples, rarities } from '../examples.js';
 import type { Examples } from '../examples.js';
 import { inLongList } from '../hands.js';
 import { dialogs, findsNothing, fitsOnPhone, focusIsSeen, LOOKS, magnify, screensIn, STATES } from '../looking.js';
+import { letTimePass } from '../past.js';
 import { addressOf, ALIKE, SCREENS } from '../screens.js';
 import type { Scene } from './support.js';
 
+/** A case with free text in its history: an objection and its dismissal. */
+async function caseWithHistory(mesh: Mesh): Promise<string> {
+  const caseRef = await ready(mesh);
+  const grounds = 'The family has been threatened again since the review.';
+  const lodged = await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds });
+  const dismissal = { outcome: 'dismissed', reasons: 'We spoke with the family, and nobody was threatened.' };
+  const resolved = await mesh.send('sara.senior', 'post', `/api/objections/${String(lodged.body.objectionId)}/resolution`, dismissal);
+  expect(resolved.status).toBeLessThan(300);
+  return caseRef;
+}
+
 export function accessibilityChecks(scene: () => Scene): void {
   let consoles: Scene['consoles'];
-  let caseRef: string;
   beforeAll(() => {
-    ({ consoles, caseRef } = scene());
+    ({ consoles } = scene());
   });
 
   test('the sign-in and not-found pages are accessible', async () => {
@@ -30,6 +43,7 @@ export function accessibilityChecks(scene: () => Scene): void {
   });
 
   test('a case shows hostile text as text and fits a phone', async () => {
+    const caseRef = await caseWithHistory(consoles.mesh);
     const page = await consoles.at('olga.officer');
     await answerWith(page, 'hostile');
     await page.reload();
@@ -50,10 +64,14 @@ export function accessibilityChecks(scene: () => Scene): void {
   });
 
   let shown: Promise<Examples> | undefined;
-  const makeExamples = async (): Promise<Examples> => ({
-    ...(await examples(consoles.mesh, caseRef)),
-    ...(await rarities(consoles.mesh)),
-  });
+  const makeExamples = async (): Promise<Examples> => {
+    const { mesh } = consoles;
+    const caseRef = await caseWithHistory(mesh);
+    await letTimePass(mesh);
+    return { ...(await examples(mesh, caseRef)), ...(await rarities(mesh)) };
+  };
+  /** Users whose screens have already been shown with hostile text. */
+  const visited = new Set<string>();
 
   inFullRun('groups the alerts of many returns into one', async () => {
     const { alert } = await (shown ??= makeExamples());
@@ -100,31 +118,48 @@ export function accessibilityChecks(scene: () => Scene): void {
           await dialogs(page, look);
           for (const state of STATES) await screensIn(page, state, addresses, look);
         }
+        visited.add(user);
         await page.context().close();
       },
       1_800_000,
     );
 
-  inFullRun('every free-text field was shown with hostile text', async () => {
-    const page = await consoles.at('ana.analyst', '/events');
-    await answerWith(page, 'hostile');
-    await page.getByText('All', { exact: true }).click();
-    await page
-      .getByText(/^Ended/)
-      .first()
-      .waitFor();
-    await findsNothing(page, '/events', 'all');
+  inFullRun(
+    'every free-text field was shown with hostile text',
+    async () => {
+      const known = await (shown ??= makeExamples());
+      for (const [user, screens] of [...SCREENS, ...ALIKE].filter(([each]) => !visited.has(each))) {
+        const reader = await consoles.at(user);
+        await answerWith(reader, 'hostile');
+        await reader.reload();
+        for (const path of Object.values(screens)) {
+          await show(reader, addressOf(path, known));
+          await findsNothing(reader, path, 'light');
+        }
+        await reader.context().close();
+      }
 
-    // A table's layout comes back only after an upload, and must be left intact until the last choice.
-    await page.unrouteAll({ behavior: 'ignoreErrors' });
-    await show(page, '/publishers/new');
-    const buffer = Buffer.from('Country,Score,Topic\nIceland,91,Courts\nChile,58,Courts\nFiji,37,Courts\n');
-    await page.locator('input[type=file]').setInputFiles({ name: 'scores.csv', mimeType: 'text/csv', buffer });
-    await page.getByLabel('Filter rows by').selectOption('C · Topic');
-    await page.getByRole('option', { name: 'Courts' }).waitFor({ state: 'attached' });
-    await answerWith(page, 'hostile');
-    await Promise.all([page.waitForResponse(/\/publishers\/uploads\//), page.getByLabel('Keep rows with').selectOption('Courts')]);
-    await findsNothing(page, '/publishers/new', 'filtered');
-    expect(neverSpoilt()).toEqual([]);
-  });
+      const page = await consoles.at('ana.analyst', '/events');
+      await answerWith(page, 'hostile');
+      await page.getByText('All', { exact: true }).click();
+      await page
+        .getByText(/^Ended/)
+        .first()
+        .waitFor();
+      await findsNothing(page, '/events', 'all');
+
+      // A table's layout comes back only after an upload, and must be left intact until the last choice.
+      await page.unrouteAll({ behavior: 'ignoreErrors' });
+      await show(page, '/publishers/new');
+      const buffer = Buffer.from('Country,Score,Topic\nIceland,91,Courts\nChile,58,Courts\nFiji,37,Courts\n');
+      await page.locator('input[type=file]').setInputFiles({ name: 'scores.csv', mimeType: 'text/csv', buffer });
+      await page.getByLabel('Filter rows by').selectOption('C · Topic');
+      await page.getByRole('option', { name: 'Courts' }).waitFor({ state: 'attached' });
+      await answerWith(page, 'hostile');
+      await Promise.all([page.waitForResponse(/\/publishers\/uploads\//), page.getByLabel('Keep rows with').selectOption('Courts')]);
+      await findsNothing(page, '/publishers/new', 'filtered');
+      expect(neverSpoilt()).toEqual([]);
+    },
+    900_000,
+  );
 }

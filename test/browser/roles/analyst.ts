@@ -9,7 +9,7 @@ import type { Scene } from './support.js';
 
 const LAST_YEAR = new Date().getUTCFullYear() - 1;
 const TABLE = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
-GE,,ucdp-deaths,5000,invented,invented,${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
+AM,,ucdp-deaths,5000,invented,invented,${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
 `;
 
 export function analystJourneys(scene: () => Scene): void {
@@ -19,14 +19,15 @@ export function analystJourneys(scene: () => Scene): void {
   });
 
   inFullRun('an analyst records and ends an event by keyboard', async () => {
+    await registered(consoles.mesh, baselineCase(consoles.mesh, { facts: { destinationCountry: 'TN', destinationRegion: 'TN-11' } }));
     const page = await consoles.at('ana.analyst');
     await page.getByRole('heading', { name: 'Countries', level: 1 }).waitFor();
     // What the map says in colours, the table beside it says in words.
-    await page.getByLabel(saying('world:find.country')).fill('alban');
-    const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Albania' }) });
-    const { level } = (await consoles.mesh.get('ana.analyst', '/api/countries/AL')).body as { level: string };
+    await page.getByLabel(saying('world:find.country')).fill('tunis');
+    const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Tunisia' }) });
+    const { level } = (await consoles.mesh.get('ana.analyst', '/api/countries/TN')).body as { level: string };
     await row.getByText(saying(`terms:level.${level}`)).waitFor();
-    await page.locator('[data-country="AL"]').focus();
+    await page.locator('[data-country="TN"]').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('Enter');
@@ -49,7 +50,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByText(/^This holds every return to the location/).waitFor();
     await page.getByLabel('Finding').selectOption('favourable');
     await page.getByLabel('Date of the assessment').fill(new Date().toISOString().slice(0, 10));
-    await page.getByLabel('Summary').fill('Roads are open, and the shelter in Tirana takes people in.');
+    await page.getByLabel('Summary').fill('Roads are open, and the shelter in Tunis takes people in.');
     await page.getByLabel('Source').fill('Invented for this test');
     await page.getByRole('button', { name: 'Record an assessment' }).click();
     await page.getByText(/^Not yet in force.*Assessment number/).waitFor();
@@ -57,73 +58,74 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByText(saying('refusals:second-analyst')).waitFor();
     await page.getByLabel('Show as of').fill('');
     const warning = {
-      region: 'AL-02',
+      region: 'TN-61',
       outcome: 'adverse',
       dated: dayFrom(consoles.mesh, 0),
       summary: 'Invented for this test.',
       source: 'Invented',
     };
-    const warned = await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning);
-    await consoles.mesh.send('anton.analyst', 'post', `/api/countries/AL/region-notes/${String(warned.body.noteId)}/retraction`, {
+    const warned = await consoles.mesh.send('ana.analyst', 'post', '/api/countries/TN/region-notes', warning);
+    await consoles.mesh.send('anton.analyst', 'post', `/api/countries/TN/region-notes/${String(warned.body.noteId)}/retraction`, {
       reason: 'It is about another port.',
     });
-    const calm = { country: 'AL', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.mesh, -90) };
+    const calm = { country: 'TN', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.mesh, -90) };
     const entered = await consoles.mesh.send('ana.analyst', 'post', '/api/country-events', calm);
     expect(entered.status).toBe(201);
     await page.reload();
-    await page.getByText(/^Durrës: warning issued on/).waitFor();
+    await page.getByText(/^Sfax: warning issued on/).waitFor();
     // A no, however old, is nothing that may be happening.
     expect(await page.getByText(calm.source).count()).toBe(0);
     await consoles.mesh.send('ana.analyst', 'post', `/api/country-events/${String(entered.body.eventId)}/end`, {
       reason: 'It was invented for this test.',
     });
     await page.getByText(/^One analyst has asked to end this\..*another port/).waitFor();
-    await page.getByRole('button', { name: /^Retract: Durrës/ }).click();
+    await page.getByRole('button', { name: /^Retract: Sfax/ }).click();
     await page.getByLabel('Reason for retraction').fill('It was meant for another region.');
     await page.getByRole('button', { name: 'Retract', exact: true }).click();
-    await page.getByText(/^Durrës: warning issued on/).waitFor({ state: 'detached' });
+    await page.getByText(/^Sfax: warning issued on/).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Adjust a region’s risk' }).click();
     const judgement = page.getByRole('form', { name: 'Regional risk adjustment' });
-    await judgement.getByLabel(saying('analyst:override.region')).selectOption('AL-11');
+    await judgement.getByLabel(saying('analyst:override.region')).selectOption('TN-51');
     await judgement.getByLabel('Source').fill('Invented for this test');
     await judgement.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     expect(await barriers(page)).toEqual([]);
     await judgement.getByRole('button', { name: 'Adjust a region’s risk' }).click();
-    await page.getByRole('button', { name: 'End this entry: Tiranë: Conflict and violence' }).click();
+    await page.getByRole('button', { name: 'End this entry: Sousse: Conflict and violence' }).click();
     await page.getByLabel('Why has it ended?').fill('It was invented for a test.');
     await page.getByRole('button', { name: 'End this entry', exact: true }).click();
-    await page.getByRole('button', { name: /^End this entry: Tiranë/ }).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: /^End this entry: Sousse/ }).waitFor({ state: 'detached' });
 
     await show(page, '/events');
     // The note and the judgement wait on the country's page: only this leads a second analyst there.
     const awaiting = page.getByText(saying('analyst:events.awaiting')).locator('..');
-    expect(await awaiting.getByRole('link', { name: 'Albania' }).getAttribute('href')).toMatch(/\/countries\/AL$/);
+    expect(await awaiting.getByRole('link', { name: 'Tunisia' }).getAttribute('href')).toMatch(/\/countries\/TN$/);
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByLabel(saying('analyst:event.country')).selectOption('AL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('TN');
     await page.getByLabel('Source').fill('An invented warning for this test');
     await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     await page.getByRole('button', { name: 'Preview impact' }).click();
     await page.getByText('Approvals that would be suspended').waitFor();
     await page.getByRole('button', { name: 'Enter an event' }).click();
     await page.getByText(/^Recorded. Open returns to this country: ≤\s[1-9]/).waitFor();
-    await page.getByRole('button', { name: 'End this entry: Albania' }).click();
+    await page.getByRole('button', { name: 'End this entry: Tunisia' }).click();
     await page.getByLabel('Why has it ended?').fill('The warning was taken back.');
-    await page.getByRole('button', { name: 'End this entry' }).click();
+    await page.getByRole('button', { name: 'End this entry', exact: true }).click();
     await page.getByText(/^One analyst has asked to end this\..*The warning was taken back/).waitFor();
-    const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=AL');
+    const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=TN');
     const reason = 'The warning was taken back.';
-    await page.getByRole('button', { name: 'Keep it in force: Albania' }).click();
+    await page.getByRole('button', { name: 'Keep it in force: Tunisia' }).click();
     await page.getByText(/^One analyst has asked to end this/).waitFor({ state: 'detached' });
     for (const analyst of ['anton.analyst', 'ana.analyst'] as const)
       await consoles.mesh.send(analyst, 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
     await consoles.mesh.send('anton.analyst', 'post', '/api/country-events', { ...calm, flag: 'regionAffected' });
     await page.reload();
-    await page.getByRole('button', { name: /^Approve: Albania/ }).click();
-    await page.getByText(/^Not yet in force/).waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'End this entry: Albania' }).click();
+    const entries = page.getByRole('listitem').filter({ hasText: /^Tunisia/ });
+    await page.getByRole('button', { name: /^Approve: Tunisia/ }).click();
+    await entries.getByText(/^Not yet in force/).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'End this entry: Tunisia' }).click();
     await page.getByLabel('Why has it ended?').fill('It was invented for a test.');
-    await page.getByRole('button', { name: 'End this entry' }).click();
-    await page.getByText('No events recorded.').waitFor();
+    await page.getByRole('button', { name: 'End this entry', exact: true }).click();
+    await entries.waitFor({ state: 'detached' });
     // Why it ended is read by others, whatever stands there.
     await answerWith(page, 'hostile');
     await page.getByText('All', { exact: true }).click();
@@ -159,7 +161,7 @@ export function analystJourneys(scene: () => Scene): void {
   inFullRun('warns about an event that is not in force today', async () => {
     const page = await consoles.at('ana.analyst', '/events');
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByLabel(saying('analyst:event.country')).selectOption('CL');
+    await page.getByLabel(saying('analyst:event.country')).selectOption('NZ');
     await page.getByLabel('Source').fill('Invented, with a slip in its date');
     await page.getByLabel('From').fill(`${LAST_YEAR + 2}-12-01`);
     await page.getByRole('button', { name: 'Enter an event' }).click();
@@ -228,7 +230,7 @@ export function analystJourneys(scene: () => Scene): void {
     const { mesh } = consoles;
     await inState(
       mesh,
-      await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB' }, without: ['EV-12'] })),
+      await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'AM', destinationRegion: 'AM-ER' }, without: ['EV-12'] })),
       'blocked',
     );
     const page = await consoles.at('ana.analyst', '/imports');
@@ -243,7 +245,7 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByRole('heading', { name: /^Values that change: 1/ }).waitFor();
     await page
       .getByRole('region', { name: /^Open returns affected: ≤\s[1-9]/ })
-      .getByText(/^Georgia: ≤\s[1-9]/)
+      .getByText(/^Armenia: ≤\s[1-9]/)
       .waitFor();
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Apply all changes' }).click();

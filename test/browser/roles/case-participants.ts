@@ -3,8 +3,8 @@ import { inFullRun, until } from '@safeguard/testing';
 import type { Locator } from 'playwright-core';
 import { baselineCase, caseOf, dayFrom, inState, registered } from '../../e2e/cases.js';
 import { barriers, show, tracesOf } from '../browser.js';
-import { clicksOn, saying } from '../hands.js';
-import { endsThePlan, letIn, OF_A_PERSON, PHONE, stops } from './support.js';
+import { clicksOn, inLongList, saying } from '../hands.js';
+import { awaitingSupport, endsThePlan, letIn, OF_A_PERSON, PHONE, stops } from './support.js';
 import type { Scene } from './support.js';
 import { nextStep, openTab } from '../case-tabs.js';
 
@@ -21,12 +21,12 @@ async function writesDocument(found: Locator, document: string, today: string): 
 
 export function participantJourneys(scene: () => Scene): void {
   let consoles: Scene['consoles'];
-  let caseRef: string;
   beforeAll(() => {
-    ({ consoles, caseRef } = scene());
+    ({ consoles } = scene());
   });
 
   inFullRun('an officer invites a guardian to one case', async () => {
+    const caseRef = await awaitingSupport(consoles.mesh);
     const mistyped = { userId: 'https://login.example|konard', role: 'counsellor' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
@@ -49,6 +49,7 @@ export function participantJourneys(scene: () => Scene): void {
   });
 
   test('a lawyer records and withdraws consent, and opens the identity', async () => {
+    const caseRef = await awaitingSupport(consoles.mesh);
     const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
     const page = await consoles.at('rita.representative', `/returns/${caseRef}/tasks`);
@@ -62,7 +63,9 @@ export function participantJourneys(scene: () => Scene): void {
     await says('Gives consent').waitFor();
     const languages = await consoles.mesh.rows(
       'intake',
-      `SELECT DISTINCT language FROM consent WHERE code = 'CN-06' AND language IS NOT NULL`,
+      `SELECT DISTINCT language FROM consent JOIN planned_return USING (return_id)
+        WHERE case_ref = $1 AND code = 'CN-06' AND language IS NOT NULL`,
+      [caseRef],
     );
     expect(languages).toEqual([{ language: 'vi' }]);
     await page.route('**/consents', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
@@ -78,8 +81,7 @@ export function participantJourneys(scene: () => Scene): void {
   inFullRun('a lawyer follows a case until access is revoked', async () => {
     const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
     const page = await consoles.at('rita.representative');
-    const other = await registered(consoles.mesh, baselineCase(consoles.mesh));
-    await inState(consoles.mesh, other, 'awaiting-support');
+    const other = await awaitingSupport(consoles.mesh);
     await letIn(consoles, other, ['rita.representative', 'representative']);
     await show(page, `/returns/${other}`);
     await page.getByText('Awaiting confirmation of support at the destination.').waitFor();
@@ -276,10 +278,7 @@ export function participantJourneys(scene: () => Scene): void {
     const comes = async (): Promise<void> => {
       // A stated legal bar: an alert of lower severity would be listed below all others, out of sight.
       const newest = await registered(mesh, baselineCase(mesh, { facts: { asylumStatus: 'pending' } }));
-      await monitor
-        .getByRole('link', { name: new RegExp(caseNumberOf(newest)) })
-        .first()
-        .waitFor();
+      await inLongList(monitor.getByRole('link', { name: new RegExp(caseNumberOf(newest)) }).first(), 'waitFor');
     };
     await comes();
     expect(await rung()).toBe(0);

@@ -19,6 +19,8 @@ export function firstResponderJourneys(scene: () => Scene): void {
   test('a referral with every field and a screening takes at most 25 actions on a phone, saving and resuming included', async () => {
     const worker = await startReferral();
     const { page, mesh } = worker;
+    const drafts = async () => (await mesh.rows('intake', 'SELECT FROM referral_draft')).length;
+    const draftsBefore = await drafts();
     await fillReferral(worker, 'Ardit Quellomar', '1993-08');
     await findsNothing(page, 'referral form', 'phone');
     await worker.click(page.getByRole('button', { name: saying('referral-form:save-draft') }));
@@ -34,7 +36,7 @@ export function firstResponderJourneys(scene: () => Scene): void {
       ...{ gender: 'masculine', nationalities: ['AL'], language: 'sq', interpreterNeeded: true, exploitationTypes: ['ForcedLabour'] },
       ...{ urgency: ['no-bed-tonight'], rights: { sheetVersion: '1', language: 'sq', understood: true }, screeningResult: 'strong-signs' },
     });
-    expect(await mesh.rows('intake', 'SELECT FROM referral_draft')).toEqual([]);
+    expect(await drafts()).toBe(draftsBefore);
   });
 
   test('when an adult does not agree, the name that was typed never leaves the browser', async () => {

@@ -22,6 +22,20 @@ export function importJourneys(scene: () => Scene): void {
       .setInputFiles({ name: 'register.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\r\n'), 'latin1') });
   };
   const column = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
+  /** By keyboard, and asks to save the mapping. */
+  const mapUnknownColumn = async (page: Page): Promise<void> => {
+    // A travel date before the 13th fits both orders.
+    await column(page, 'Ausreisedatum').getByRole('combobox').last().focus();
+    if (await page.getByText(saying('import-mapping:date-order.open')).isVisible()) await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('Destination c');
+    await column(page, 'Wohin')
+      .getByLabel(/Heimatland/)
+      .waitFor();
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('Albania');
+    await page.getByLabel(saying('import-mapping:save')).press('Space');
+  };
 
   test('an officer imports a German register, maps its unknown column by keyboard, and the cases are reviewed', async () => {
     const { consoles } = scene();
@@ -32,15 +46,7 @@ export function importJourneys(scene: () => Scene): void {
     await unknown.getByText(saying('import-mapping:status.unrecognised')).waitFor();
     await column(page, 'Vorname').getByText('Jürgen').waitFor();
     expect(await column(page, 'Geburtsdatum').getByLabel(saying('import-mapping:date-order')).inputValue()).toBe('day-first');
-    // A travel date before the 13th fits both orders.
-    await column(page, 'Ausreisedatum').getByRole('combobox').last().focus();
-    if (await page.getByText(saying('import-mapping:date-order.open')).isVisible()) await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Tab');
-    await page.keyboard.type('Destination c');
-    await unknown.getByLabel(/Heimatland/).waitFor();
-    await page.keyboard.press('Tab');
-    await page.keyboard.type('Albania');
-    await page.getByLabel(saying('import-mapping:save')).press('Space');
+    await mapUnknownColumn(page);
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: saying('imports:read') }).press('Enter');
     await page
@@ -65,8 +71,15 @@ export function importJourneys(scene: () => Scene): void {
   });
 
   inFullRun('the saved mapping is used for the next file, on a narrow right-to-left screen', async () => {
+    const first = await scene().consoles.signIn('oskar.officer', '/imports');
+    await first.getByLabel(saying('imports:source')).fill('south');
+    await chooseRegister(first);
+    await mapUnknownColumn(first);
+    await first.getByRole('button', { name: saying('imports:read') }).click();
+    await first.getByRole('button', { name: saying('import-mapping:change') }).waitFor();
+
     const page = await scene().consoles.at('oskar.officer', '/imports', { language: 'ar', width: 360 });
-    await page.getByLabel(saying('imports:source', 'ar')).fill('zab');
+    await page.getByLabel(saying('imports:source', 'ar')).fill('south');
     await page.getByText(saying('import-mapping:saved', 'ar')).waitFor();
     await chooseRegister(page);
     expect(

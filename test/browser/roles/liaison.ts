@@ -3,8 +3,11 @@ import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
 import { baselineCase, firstVisitDue, inState, registered, requestFor, takenAway } from '../../e2e/cases.js';
 import { barriers, show } from '../browser.js';
-import { reports } from './support.js';
+import { inLongList } from '../hands.js';
+import { awaitingSupport, reports } from './support.js';
 import type { Scene } from './support.js';
+
+const TO_VILLAGE = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
 
 export function liaisonJourneys(scene: () => Scene): void {
   let consoles: Scene['consoles'];
@@ -13,11 +16,9 @@ export function liaisonJourneys(scene: () => Scene): void {
   });
 
   test('a liaison confirms for a partner without an account', async () => {
-    const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
-    const other = await registered(consoles.mesh, baselineCase(consoles.mesh, toVillage));
-    await inState(consoles.mesh, other, 'awaiting-support');
+    const { id } = await requestFor(consoles.mesh, await awaitingSupport(consoles.mesh, TO_VILLAGE), 'leo.liaison');
     const page = await consoles.at('leo.liaison', '/requests');
-    await page.getByRole('listitem').getByRole('link').first().click();
+    await inLongList(page.locator(`a[href^="/requests/${id}"]`), 'click');
     await page.getByLabel('Who at the partner responded?').fill('The head of the house');
     await page.getByLabel('Number you called').fill('+995 32 0000000');
     expect(await barriers(page)).toEqual([]);
@@ -26,7 +27,10 @@ export function liaisonJourneys(scene: () => Scene): void {
   });
 
   inFullRun('lists alerts by severity, filters them and prints them all', async () => {
-    // The return registered above is the latest alert, but not the most severe.
+    // The legal bar is the most severe alert, but not the latest. The others make the list longer than a small window.
+    const { mesh } = consoles;
+    await inState(mesh, await registered(mesh, baselineCase(mesh, { facts: { asylumStatus: 'pending' } })), 'blocked');
+    await Promise.all(Array.from({ length: 7 }, () => awaitingSupport(mesh)));
     const monitor = await consoles.at('mona.monitor', '/alerts');
     await monitor.setViewportSize({ width: 1_200, height: 8_000 }); // however many graver ones earlier tests have left
     await monitor.getByText('A return was registered').first().waitFor();
@@ -52,9 +56,7 @@ export function liaisonJourneys(scene: () => Scene): void {
 
   inFullRun('a second liaison verifies a confirmation by telephone', async () => {
     const { mesh } = consoles;
-    const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
-    const client = await registered(mesh, baselineCase(mesh, toVillage));
-    await inState(mesh, client, 'awaiting-support');
+    const client = await awaitingSupport(mesh, TO_VILLAGE);
     const { id } = await requestFor(mesh, client, 'leo.liaison');
     const telephoned = async (page: Page): Promise<void> => {
       await page.getByLabel('Who at the partner responded?').fill('The head of the house');

@@ -1,17 +1,18 @@
-import { caseOf, inState } from '../../e2e/cases.js';
+import { caseNumberOf } from '@safeguard/contracts';
+import { caseOf, inState, ready } from '../../e2e/cases.js';
 import { barriers, show } from '../browser.js';
 import type { Scene } from './support.js';
-import { saying } from '../hands.js';
+import { inLongList, saying } from '../hands.js';
 import { openTab } from '../case-tabs.js';
 
 export function monitorJourneys(scene: () => Scene): void {
   let consoles: Scene['consoles'];
-  let caseRef: string;
   beforeAll(() => {
-    ({ consoles, caseRef } = scene());
+    ({ consoles } = scene());
   });
 
   test('a monitor objects and a senior officer answers', async () => {
+    const caseRef = await ready(consoles.mesh);
     const senior = await consoles.at('sara.senior', '/returns');
     const monitor = await consoles.at('mona.monitor', `/returns/${caseRef}`);
     await monitor.getByRole('button', { name: 'Lodge the objection' }).click();
@@ -25,8 +26,11 @@ export function monitorJourneys(scene: () => Scene): void {
     await senior.getByRole('status').getByText('An objection was lodged').waitFor();
     expect(await barriers(senior)).toEqual([]);
     await senior.getByRole('link', { name: 'Show the alerts' }).click();
-    const taken = senior.getByRole('button', { name: 'Acknowledge: An objection was lodged' });
-    await taken.waitFor();
+    const taken = senior
+      .getByRole('listitem')
+      .filter({ hasText: caseNumberOf(caseRef) })
+      .getByRole('button', { name: 'Acknowledge: An objection was lodged' });
+    await inLongList(taken, 'waitFor');
     expect(await barriers(senior)).toEqual([]);
     await taken.click();
     await taken.waitFor({ state: 'detached' });
@@ -41,6 +45,7 @@ export function monitorJourneys(scene: () => Scene): void {
   });
 
   test('a monitor replays a review and uses emergency access', async () => {
+    const caseRef = await ready(consoles.mesh);
     const page = await consoles.at('mona.monitor', `/returns/${caseRef}/review`);
     await page.getByRole('button', { name: 'Show the risk reviews' }).click();
     await page.getByRole('button', { name: 'Verify this review' }).click();

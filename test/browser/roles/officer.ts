@@ -161,8 +161,8 @@ export function officerJourneys(scene: () => Scene): void {
       // Also in the middle of a search: what is asked for last is shown.
       await senior.getByLabel(saying('officer:worklist.find-person')).fill('Nobody At All');
       await senior.getByText(saying('officer:worklist.not-found')).waitFor();
-      await senior.getByRole('button', { name: 'Waiting for a second signature: 1' }).waitFor();
-      await hands.press(/^Waiting for a second signature: 1$/);
+      await senior.getByRole('button', { name: /^Waiting for a second signature: [1-9]/ }).waitFor();
+      await hands.press(/^Waiting for a second signature: [1-9]/);
       await senior
         .getByRole('row', { name: caseNumberOf(caseRef) })
         .getByText(saying('officer:worklist.your-turn'))

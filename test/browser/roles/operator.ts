@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { barriers, show } from '../browser.js';
 import { failingWebhook } from '../examples.js';
 import { saying } from '../hands.js';
+import { signedAuditLog } from './support.js';
 import type { Scene } from './support.js';
 
 /** Words in Latin letters that an Arabic page does not mark as somebody else's. */
@@ -24,9 +25,10 @@ export function operatorJourneys(scene: () => Scene): void {
       'intake',
       `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
        SELECT gen_random_uuid(), type, 'intake.events', type, reason, 'Error: made up for this test', 1, '{}', '{}', now(), now()
-         FROM (VALUES ('return.unknown', 'unreadable'), ('return.mended', 'retries-exhausted')) of (type, reason)`,
+         FROM (VALUES ('return.garbled', 'unreadable'), ('return.mended', 'retries-exhausted')) of (type, reason)`,
     );
     await failingWebhook(consoles.mesh);
+    await signedAuditLog(consoles.mesh);
     const page = await consoles.at('otto.operator');
     const queuesOf = (service: string) =>
       page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: saying(`terms:service.${service}`) }) });
@@ -54,7 +56,9 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.evaluate("localStorage.setItem('language', 'en')");
     await page.reload();
     await show(page, '/system');
-    await page.getByText('Undelivered: 2').click();
+    await queuesOf('intake')
+      .getByRole('link', { name: saying('operator:queues.dead') })
+      .click();
     await page.getByRole('link', { name: 'return.mended' }).click();
     expect(await barriers(page)).toEqual([]);
     await page.getByLabel('What has been fixed?').fill('The cause was mended.');
@@ -62,7 +66,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Resend message' }).click();
     await page.getByRole('status').getByText('Resent').waitFor();
     await show(page, '/dead-letters');
-    await page.getByRole('link', { name: 'return.unknown' }).click();
+    await page.getByRole('link', { name: 'return.garbled' }).click();
     await page.getByLabel('Why is it safe to discard?').fill('It was made up for a test of this page.');
     await page.getByRole('button', { name: 'Discard message' }).click();
     await page.getByRole('status').getByText('Discarded').waitFor();
@@ -85,7 +89,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Add a partner' }).click();
     await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Invented House');
     await page.getByLabel('Short name in the system').fill('ngo-invented');
-    await page.getByLabel('Country of operation').selectOption('AL');
+    await page.getByLabel('Country of operation').selectOption('BT');
     await page.getByLabel('Site name').fill('Day centre');
     await page.getByRole('button', { name: 'Add a partner' }).click();
     await page.getByText('The partner has not been vetted.').waitFor();

@@ -4,18 +4,21 @@ import { inFullRun, until } from '@safeguard/testing';
 import pg from 'pg';
 import { baselineCase, registered } from '../../e2e/cases.js';
 import { barriers, show } from '../browser.js';
+import { closeMonth } from '../past.js';
+import { awaitingSupport, signedAuditLog } from './support.js';
 import type { Scene } from './support.js';
 
 const COPY = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(4_000, 32)]);
 
 export function oversightJourneys(scene: () => Scene): void {
   let consoles: Scene['consoles'];
-  let caseRef: string;
   beforeAll(() => {
-    ({ consoles, caseRef } = scene());
+    ({ consoles } = scene());
   });
 
   inFullRun('a monitor draws a sample and receives a redacted document', async () => {
+    await awaitingSupport(consoles.mesh);
+    await closeMonth(consoles.mesh);
     const monitor = await consoles.at('mona.monitor', '/samples');
     await monitor.getByRole('button', { name: /^Draw the sample/ }).click();
     await monitor.getByLabel('Random seed').fill('4 1 6 2 2 5 3');
@@ -75,10 +78,11 @@ export function oversightJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: /^Lift the moratorium/ }).click();
     await page.getByLabel('Why can returns resume?').fill('Both were found, and they are well.');
     await page.getByRole('button', { name: 'Lift the moratorium', exact: true }).click();
-    await page.getByText(/^Lifted /).waitFor();
+    await page.getByText(/^Lifted .*Both were found/).waitFor();
   });
 
   test('an auditor verifies the audit log and one entry', async () => {
+    await signedAuditLog(consoles.mesh);
     const page = await consoles.at('ada.auditor');
     await page.getByRole('button', { name: 'Verify the audit log' }).click();
     await page.getByText('The log is intact').waitFor();
@@ -92,12 +96,11 @@ export function oversightJourneys(scene: () => Scene): void {
     const outside = new pg.Client({ connectionString: consoles.mesh.database('intake').superUrl });
     await outside.connect();
     await outside.query('SET session_replication_role = replica');
-    const rewrite = (from: string, to: string): Promise<unknown> =>
-      outside.query('UPDATE audit_entry SET actor = replace(actor, $1, $2) WHERE audit_entry_id = 1', [from, to]);
-    await rewrite('|', '|not-');
+    const rewrite = (actor: string): Promise<unknown> => outside.query(`UPDATE audit_entry SET actor = ${actor} WHERE audit_entry_id = 1`);
+    await rewrite(`actor || 'x'`);
     await page.getByRole('button', { name: 'Verify the audit log' }).click();
     await page.getByText('Altered or removed: entry 1.').waitFor();
-    await rewrite('|not-', '|');
+    await rewrite('left(actor, -1)');
     await outside.end();
     await page.getByRole('button', { name: 'Verify the audit log' }).click();
     await page.getByText('The log is intact').waitFor();
@@ -109,6 +112,7 @@ export function oversightJourneys(scene: () => Scene): void {
   });
 
   test('a data protection officer reviews access and exports a case', async () => {
+    const caseRef = await awaitingSupport(consoles.mesh);
     await consoles.mesh.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
     const page = await consoles.at('dina.dpo', '/accesses');
     await page.getByText('Identity viewed · for support').first().waitFor();

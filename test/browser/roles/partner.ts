@@ -5,7 +5,7 @@ import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, reque
 import { barriers, show } from '../browser.js';
 import { firstLoadOf, loadedBeside } from '../first-load.js';
 import { inLongList, saying } from '../hands.js';
-import { PHONE, reports } from './support.js';
+import { awaitingSupport, PHONE, reports } from './support.js';
 import type { Scene } from './support.js';
 
 async function otherAnswer(page: Page, kind: 'question' | 'dates' | 'decline'): Promise<void> {
@@ -15,19 +15,20 @@ async function otherAnswer(page: Page, kind: 'question' | 'dates' | 'decline'): 
 
 export function partnerJourneys(scene: () => Scene): void {
   let consoles: Scene['consoles'];
-  let caseRef: string;
   beforeAll(() => {
-    ({ consoles, caseRef } = scene());
+    ({ consoles } = scene());
   });
 
   test('a coordinator asks a question, confirms support on a phone and names a caseworker', async () => {
-    const page = await consoles.at('carla.coordinator', '/', PHONE);
+    const caseRef = await awaitingSupport(consoles.mesh);
+    const { id } = await requestFor(consoles.mesh, caseRef);
+    const page = await consoles.at('carla.coordinator', '/', { ...PHONE, fresh: true });
     await page.getByRole('listitem').getByRole('link').first().waitFor();
     expect(await loadedBeside(page, await firstLoadOf('partner-coordinator', 'en'))).toEqual([]);
     const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
     // Nothing can be installed from a window that forgets everything, as each of ours is.
     expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([]);
-    await page.getByRole('listitem').getByRole('link').first().click();
+    await inLongList(page.locator(`a[href="/requests/${id}"]`), 'click');
     await page.getByRole('button', { name: 'Confirm all services' }).waitFor();
     expect(await barriers(page)).toEqual([]);
     await otherAnswer(page, 'question');
@@ -107,7 +108,7 @@ export function partnerJourneys(scene: () => Scene): void {
     // It is among what waits for an answer again.
     const { id: moved } = await requestFor(mesh, kept);
     await show(page, '/requests');
-    await page.locator(`a[href="/requests/${moved}"]`).click();
+    await inLongList(page.locator(`a[href="/requests/${moved}"]`), 'click');
     await page.getByText(/^The travel dates have changed/).waitFor();
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Reconfirm support' }).click();

@@ -105,7 +105,8 @@ export function sessionJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Record the notification' }).click();
     await page.getByText('The objection period has started.').waitFor();
     await page.getByText(/^You can object\. Your objection period ends on .+ 20\d\d\. /).waitFor();
-    expect(await mesh.rows('intake', 'SELECT language FROM notified')).toEqual([{ language: 'vi' }]);
+    const languages = 'SELECT language FROM notified JOIN planned_return USING (return_id) WHERE case_ref = $1';
+    expect(await mesh.rows('intake', languages, [approved])).toEqual([{ language: 'vi' }]);
     await show(page, `/returns/${approved}/decision`);
 
     const { persons } = (await caseOf(mesh, approved)).body;
@@ -154,14 +155,11 @@ export function sessionJourneys(scene: () => Scene): void {
     await show(partner, '/requests');
     await inLongList(partner.locator(`a[href="/requests/${id}"]`).getByText('Arrival time to confirm'), 'waitFor');
     await show(partner, '/alerts');
-    await partner
-      .getByRole('link', { name: `Case ${caseNumberOf(approved)}` })
-      .first()
-      .click();
+    await inLongList(partner.getByRole('link', { name: `Case ${caseNumberOf(approved)}` }).first(), 'click');
     await partner.getByText(/^The person is due to arrive on .* 3:00\sPM Central European/).waitFor();
     await partner.getByRole('button', { name: 'No, not at that time' }).click();
     await show(page, '/alerts');
-    await page.getByText('The partner has declined the arrival time: plan another').waitFor();
+    await inLongList(page.getByText('The partner has declined the arrival time: plan another'), 'waitFor');
     await show(page, `/returns/${approved}/decision`);
     await partner.getByRole('button', { name: 'Yes, we will be there' }).click();
     await partner.getByText(/^You will be there/).waitFor();

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { inFullRun } from '@safeguard/testing';
+import { closeQuarter } from '../past.js';
 import type { Scene } from './support.js';
 
 export function statisticsJourneys(scene: () => Scene): void {
@@ -9,6 +10,7 @@ export function statisticsJourneys(scene: () => Scene): void {
   });
 
   inFullRun('a monitor exports statistics with small counts suppressed', async () => {
+    await closeQuarter(consoles.mesh);
     const page = await consoles.at('mona.monitor', '/statistics');
     const save = page.getByRole('button', { name: 'Download as CSV: Outcomes of returns' });
     const [file] = await Promise.all([page.waitForEvent('download'), save.click()]);

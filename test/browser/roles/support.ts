@@ -1,12 +1,30 @@
+import { until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
+import { baselineCase, inState, registered } from '../../e2e/cases.js';
+import type { Mesh } from '../../e2e/mesh.js';
 import { barriers } from '../browser.js';
 import { clicksOn } from '../hands.js';
 import type { ConsoleInBrowser } from '../browser.js';
 
-/** What the journeys share: one running system and one case, which they use in the order of `roles.spec.ts`. */
+/**
+ * The journeys share one running system and run in any order. Each registers its own cases and expects other cases in every list.
+ * A journey that changes country data uses a destination that no other journey uses.
+ */
 export interface Scene {
   readonly consoles: ConsoleInBrowser;
-  readonly caseRef: string;
+}
+
+/** Registers a case that lacks only a partner's confirmation. */
+export async function awaitingSupport(mesh: Mesh, overrides?: Parameters<typeof baselineCase>[1]): Promise<string> {
+  const caseRef = await registered(mesh, baselineCase(mesh, overrides));
+  await inState(mesh, caseRef, 'awaiting-support');
+  return caseRef;
+}
+
+/** Ensures that intake's audit log has a signed entry. */
+export async function signedAuditLog(mesh: Mesh): Promise<void> {
+  await registered(mesh, baselineCase(mesh));
+  await until(async () => (await mesh.rows('intake', 'SELECT FROM audit_checkpoint WHERE size > 0 LIMIT 1')).length > 0, 60_000);
 }
 
 export const PHONE = { width: 360 };
