@@ -14,13 +14,18 @@ steps:
 reflection: { from: initial, minimum: 30d, until: final }
 # Reconsideration was withdrawn on 17 September 2025 for some people facing removal. This file keeps it for everybody.
 review: { by: authority, within: 30d }
+# Section 63 ends the protection from removal. Here it is only recorded: article 10(2) of CETS 197 has no such exception.
+disqualification: [public-order, bad-faith]
 remedies:
   - { route: state-fund, limit: 2y }
   - { route: civil, limit: 3y }
-  - { route: labour, limit: 3m }
+  # It was three months less a day. Six months were expected from October 2026; the commencement was not checked.
+  - { route: labour, limit: 6m, formerLimit: 3m }
 checklist: {}
+unverified: [remedies.labour]
 sources:
-  - Nationality and Borders Act 2022, section 61
+  - Nationality and Borders Act 2022, sections 61 and 63
+  - Employment Rights Act 2025, section 152
   - Home Office referral form (github.com/UKHomeOffice/modern-slavery)
   - Anti-Slavery International, Modern Slavery Reconsiderations Fact Sheet
   - gov.uk/compensation-victims-modern-slavery-human-trafficking

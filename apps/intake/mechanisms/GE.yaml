@@ -5,7 +5,7 @@ state: GE
 timeZone: Asia/Tbilisi
 keeper: state-fund
 bodies:
-  state-fund: { title: State Fund, kind: other-government }
+  state-fund: { title: Agency for State Care (formerly the State Fund), kind: other-government }
   mobile-group: { title: Mobile group, kind: other-government }
   permanent-group: { title: Permanent Group, kind: ngo, members: 5, quorum: 3 }
   law-enforcement: { title: Law enforcement, kind: police }
@@ -15,9 +15,11 @@ steps:
   - { id: status, title: Victim status, by: [permanent-group, law-enforcement], after: referral, within: 48h, gives: confirmed }
 reflection: { from: referral, minimum: 30d }
 # No review procedure was found, so the default applies: by the keeper, within 30 days.
-remedies: []
+remedies:
+  - { route: state-fund }
 checklist: {}
-unverified: [referrers, reflection]
+unverified: [referrers, reflection, bodies.state-fund.title, remedies.state-fund]
 sources:
-  - US Department of State, Trafficking in Persons Reports 2019 and 2021, Georgia
+  - US Department of State, Trafficking in Persons Reports 2019, 2021 and 2022, Georgia
   - State Fund presentation, 2018
+  - Bill on State compensation, as reported by gtnews.com.ge on 7 February 2021

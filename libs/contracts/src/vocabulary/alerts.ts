@@ -427,6 +427,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'monitor',
   },
+  'AL-64': {
+    trigger: 'a presumed victim was disqualified from protection under national law',
+    severity: 'high',
+    audience: ['monitor', 'representative', 'guardian'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor-lead',
+  },
   'AL-65': {
     trigger: 'a return was refused and the person was referred for protection',
     severity: 'high',

@@ -32,8 +32,12 @@ export type ReferralConsentAnswer = (typeof REFERRAL_CONSENT_ANSWERS)[number];
 export const REFERRAL_CONSENT_CODES = ['CN-02', 'CN-03', 'CN-08', 'CN-09', 'CN-10'] as const;
 export type ReferralConsentCode = (typeof REFERRAL_CONSENT_CODES)[number];
 
-export const URGENCIES = ['danger', 'no-bed-tonight', 'medical', 'detained', 'removal-planned'] as const;
+export const URGENCIES = ['danger', 'no-bed-tonight', 'medical', 'detained', 'border-procedure', 'removal-planned'] as const;
 export type Urgency = (typeof URGENCIES)[number];
+
+/** Why national law may withdraw the protection of a presumed victim. */
+export const DISQUALIFICATION_GROUNDS = ['public-order', 'bad-faith'] as const;
+export type DisqualificationGround = (typeof DISQUALIFICATION_GROUNDS)[number];
 
 /** The data standard has no code for forced criminality, so returns and packages receive it as `Other`. */
 export const REFERRAL_EXPLOITATION_TYPES = [...EXPLOITATION_TYPES, 'ForcedCriminality'] as const;

@@ -8,6 +8,7 @@ import { useCommonFields, useRecordFields } from '../referral/record-fields.js';
 import { mayRecord, recordsOf } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
 import { Challenges } from './challenges.js';
+import { Disqualification } from './disqualification.js';
 import { Permit, Reflection } from './protection.js';
 import { Step } from './step.js';
 
@@ -72,6 +73,7 @@ export default function Identification({ referral }: SectionProps) {
       ))}
       <div className="case-cards">
         <Challenges referral={referral} />
+        <Disqualification referral={referral} />
       </div>
       <div className="case-cards">
         <Reflection referral={referral} />

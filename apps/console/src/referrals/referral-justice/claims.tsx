@@ -13,8 +13,8 @@ import { FieldValues } from '../record-form/field-values.js';
 import { optionsOf, today, typedOf } from '../../shared/form/fields.js';
 import type { Field, Typed } from '../../shared/form/fields.js';
 import { useMoney } from '../record-form/money.js';
-import { useDuration } from '../referral-mechanism/duration.js';
 import { isUnverified } from '../referral-mechanism/mechanisms.js';
+import { useRemedyLimit } from '../referral-mechanism/remedy-limit.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import type { SectionProps } from '../referral/referral.js';
 
@@ -124,12 +124,13 @@ export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: 
 
 export function useNewClaim({ referral: { mechanism } }: SectionProps): Action {
   const { t, i18n } = useTranslation(['referral-justice', 'referral-mechanism', 'facts']);
-  const inWords = useDuration();
+  const limitOf = useRemedyLimit();
   const { limitation, claimed } = useClaimFields((typed) => (typed['currency'] ?? '') as string);
   const names = new Intl.DisplayNames(i18n.language, { type: 'currency' });
-  const usualLimits = mechanism.remedies.flatMap(({ route, limit }) => {
+  const usualLimits = mechanism.remedies.flatMap((remedy) => {
+    const [{ route }, limit] = [remedy, limitOf(remedy)];
     const mark = isUnverified(mechanism, `remedies.${route}`) ? ` (${t('referral-mechanism:unverified')})` : '';
-    return limit === null ? [] : `${t(`referral-mechanism:route.${route}`)}: ${inWords({ default: limit })}${mark}`;
+    return limit === null ? [] : `${t(`referral-mechanism:route.${route}`)}: ${limit}${mark}`;
   });
   return {
     route: 'claims',

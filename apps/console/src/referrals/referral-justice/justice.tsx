@@ -19,6 +19,7 @@ import { Card } from '../record-form/card.js';
 import { FieldValues } from '../record-form/field-values.js';
 import { optionsOf, today, typedOf } from '../../shared/form/fields.js';
 import type { Typed } from '../../shared/form/fields.js';
+import { Unverified } from '../referral-mechanism/unverified.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import { mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
@@ -88,7 +89,7 @@ function useJusticeActions(language: string | null | undefined) {
 
 /** Legal aid, proceedings, protection, offences and claims. An identifier sees neither offences nor claims. */
 export default function Justice({ referral }: SectionProps) {
-  const { t } = useTranslation(['referral-justice', 'record-form', 'facts']);
+  const { t } = useTranslation(['referral-justice', 'referral-mechanism', 'record-form', 'facts']);
   const { referralId } = referral;
   const found = api.useQuery('get', '/api/referrals/{referralId}/justice', { params: { path: { referralId } } }, { gcTime: 0 });
   const actions = useJusticeActions(referral.person?.language);
@@ -106,7 +107,7 @@ export default function Justice({ referral }: SectionProps) {
   );
   return (
     <Loaded query={found}>
-      {({ legalAid, advice, proceedings, witnessProtection, offences, claims, openClaims }) => (
+      {({ legalAid, advice, proceedings, witnessProtection, offences, claims, openClaims, suggestedRoutes }) => (
         <>
           {claims?.map((claim) => (
             <div key={claim.claimId} className="case-cards">
@@ -116,6 +117,12 @@ export default function Justice({ referral }: SectionProps) {
           <div className="case-cards">
             <Card title={t('facts:remedyStatus')}>
               <Text size="sm">{t(claims === null ? 'claims.hidden' : 'claims.hint', { count: openClaims })}</Text>
+              {suggestedRoutes.map((route) => (
+                <Text key={route} size="sm" component="div">
+                  {t('claims.suggested', { route: t(`referral-mechanism:route.${route}`) })}
+                  <Unverified mechanism={referral.mechanism} path={`remedies.${route}`} />
+                </Text>
+              ))}
               <Actions referralId={referralId} actions={[may && { ...newClaim, isPrimary: claims?.length === 0 }]} />
             </Card>
           </div>

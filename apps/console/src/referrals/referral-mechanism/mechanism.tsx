@@ -12,6 +12,7 @@ import { Card } from '../record-form/card.js';
 import { useDuration } from './duration.js';
 import { bodyTitleOf, stepTitleOf } from './mechanisms.js';
 import type { Mechanism } from './mechanisms.js';
+import { useRemedyLimit } from './remedy-limit.js';
 import { Unverified } from './unverified.js';
 
 /** A label, the value's path in the mechanism's file, and the value. A row without a value is left out. */
@@ -36,6 +37,7 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
   const { t } = useTranslation('referral-mechanism');
   const { answerOf } = useFacts();
   const inWords = useDuration();
+  const limitOf = useRemedyLimit();
   const called = useOrganisations();
   const { title, keeper, bodies, referrers, steps, reflection, review, remedies, sources } = mechanism;
   const named = (ids: readonly string[]): string => ids.map((id) => bodyTitleOf(mechanism, id)).join(' / ');
@@ -86,11 +88,7 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
         {remedies.length > 0 &&
           card(
             t('remedies'),
-            remedies.map(({ route, limit }) => [
-              t(`route.${route}`),
-              `remedies.${route}`,
-              limit === null ? answerOf('unknown') : inWords({ default: limit }),
-            ]),
+            remedies.map((remedy) => [t(`route.${remedy.route}`), `remedies.${remedy.route}`, limitOf(remedy) ?? answerOf('unknown')]),
           )}
       </div>
       <div className="case-cards">

@@ -8,6 +8,7 @@ import { Failed } from '../../shared/ui/loading.js';
 import { useOrganisations } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Card } from '../record-form/card.js';
+import { DisqualificationNotice } from '../referral-identification/disqualification.js';
 import { usePermitStatus, useReflectionStatus } from '../referral-identification/protection.js';
 import { Unverified } from '../referral-mechanism/unverified.js';
 import { Access } from './access.js';
@@ -97,6 +98,7 @@ export default function Overview({ referral }: SectionProps) {
   return (
     <>
       {hasRole(referral, [...NOT_COUNSELLOR, 'monitor']) && <HeldReturns referral={referral} />}
+      <DisqualificationNotice referral={referral} />
       <NextWork referral={referral} />
       <div className="case-cards">
         <SimilarFiles referral={referral} />

@@ -1,4 +1,4 @@
-import { AGE_GROUPS, REFERRAL_CONSENT_CODES } from '@safeguard/vocabulary/referral';
+import { AGE_GROUPS, DISQUALIFICATION_GROUNDS, REFERRAL_CONSENT_CODES } from '@safeguard/vocabulary/referral';
 import { useTranslation } from 'react-i18next';
 import { optionsOf, today } from '../../shared/form/fields.js';
 import type { Field } from '../../shared/form/fields.js';
@@ -72,6 +72,11 @@ export function useRecordFields() {
       happenedAt,
     ],
     reflection: [{ name: 'through', kind: 'day', label: t('last-day') }, reasons],
+    disqualification: [
+      { name: 'ground', kind: 'choice', label: t('ground'), options: optionsOf(DISQUALIFICATION_GROUNDS, (each) => t(`ground.${each}`)) },
+      reasons,
+      happenedAt,
+    ],
     cooperation: [
       { ...yesOrNo, name: 'given', label: t('cooperation.given') },
       { ...reasons, isOptional: true },

@@ -226,7 +226,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-65")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -10033,6 +10033,56 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/referrals/{referralId}/disqualifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Records a disqualification from protection under national law. It ends no safeguard */
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDisqualificationDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/referrals/{referralId}/erasure": {
         parameters: {
             query?: never;
@@ -19530,7 +19580,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-65";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -22072,6 +22122,7 @@ export interface components {
             claims: components["schemas"]["ClaimView"][] | null;
             openClaims: number;
             limitHints: components["schemas"]["LimitHintView"][];
+            suggestedRoutes: ("criminal" | "civil" | "labour" | "state-fund" | "assets")[];
         };
         KeptDraftView: {
             /** Format: uuid */
@@ -22248,6 +22299,8 @@ export interface components {
             route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
             /** @example 2y */
             limit: string;
+            formerLimit: string | null;
+            unverified: boolean;
         };
         LinkedAnswerDto: {
             /** Format: uuid */
@@ -22273,7 +22326,7 @@ export interface components {
             mechanism: string;
             /** @description Also where the age is in doubt */
             isChild: boolean;
-            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
             /** @description null unless asked for and known */
             name: string | null;
         };
@@ -22369,6 +22422,8 @@ export interface components {
             /** @enum {string} */
             route: "criminal" | "civil" | "labour" | "state-fund" | "assets";
             limit: string | null;
+            /** @description An earlier limit that may still apply to some claims */
+            formerLimit: string | null;
         };
         MechanismReviewView: {
             by: string;
@@ -22405,6 +22460,8 @@ export interface components {
             steps: components["schemas"]["MechanismStepView"][];
             reflection: components["schemas"]["MechanismReflectionView"];
             review: components["schemas"]["MechanismReviewView"];
+            /** @description The grounds that national law has */
+            disqualification: ("public-order" | "bad-faith")[];
             remedies: components["schemas"]["MechanismRemedyView"][];
             /**
              * @description Values not checked against a legal text
@@ -22899,7 +22956,7 @@ export interface components {
             prs_PrimaryLanguage?: string;
             interpreterNeeded?: boolean;
             dependants?: number;
-            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
             services?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
         };
         PackageOutcomeDto: {
@@ -23829,10 +23886,23 @@ export interface components {
             interpreterNeeded?: boolean;
             exploitationTypes?: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
             /** @description An empty list means that nothing is urgent */
-            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
             dependants?: number;
             places?: components["schemas"]["ReferralPlaceDto"][];
             screening?: components["schemas"]["ReferralScreeningBody"];
+        };
+        ReferralDisqualificationDto: {
+            reasons: string;
+            /**
+             * @description One that the mechanism lists
+             * @enum {string}
+             */
+            ground: "public-order" | "bad-faith";
+            /**
+             * Format: date-time
+             * @description When it happened; now if left out
+             */
+            happenedAt?: string;
         };
         ReferralDraftDto: {
             /** @description Any part of the referral form. It is checked on submission */
@@ -23874,7 +23944,7 @@ export interface components {
             interpreterNeeded?: boolean;
             exploitationTypes?: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
             /** @description An empty list means that nothing is urgent */
-            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[];
+            urgency?: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
             dependants?: number;
             places?: components["schemas"]["ReferralPlaceDto"][];
             screening?: components["schemas"]["ReferralScreeningBody"];
@@ -24087,7 +24157,7 @@ export interface components {
             /** Format: uuid */
             recordId: string;
             /** @enum {string} */
-            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts" | "assistance" | "assistance-state" | "assistance-end" | "package-choice" | "package" | "package-delivery" | "package-outcome" | "foreign-referral" | "foreign-claims";
+            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "reflection" | "reflection-waiver" | "undertaking" | "disqualification" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts" | "assistance" | "assistance-state" | "assistance-end" | "package-choice" | "package" | "package-delivery" | "package-outcome" | "foreign-referral" | "foreign-claims";
             /** @description The codes and dates that were sent */
             facts: {
                 [key: string]: unknown;
@@ -24373,7 +24443,7 @@ export interface components {
             exploitationTypes: ("ForcedLabour" | "SexualExploitation" | "ChildLabour" | "ForcedMarriage" | "Servitude" | "ForcedMilitaryByNonStateActors" | "OrganRemoval" | "ForcedBegging" | "ForcedAdoption" | "Surrogacy" | "Other" | "Prostitution" | "Pornography" | "RemoteInteractiveServices" | "PrivateSexualServices" | "A_AgricultureForestryAndFishing" | "B_MiningAndQuarrying" | "C_Manufacturing" | "D_ElectricityGasSteamAndAirConditioningSupply" | "E_WaterSupplySewerageWasteManagement" | "F_Construction" | "G_WholesaleAndRetailTradeRepairOfMotorVehicles" | "H_TransportationAndStorage" | "I_AccommodationAndFoodServiceActivities" | "J_InformationAndCommunication" | "K_FinancialAndInsuranceActivities" | "L_RealEstateActivities" | "M_ProfessionalScientificAndTechnicalActivities" | "N_AdministrativeAndSupportServiceActivities" | "O_PublicAdministrationAndDefence" | "P_Education" | "Q_HumanHealthAndSocialWorkActivities" | "R_ArtsEntertainmentAndRecreation" | "S_OtherServiceActivities" | "T_ActivitiesOfHouseholdsAsEmployers" | "U_ActivitiesOfExtraterritorialOrganizations" | "ForcedCriminality")[];
             places: components["schemas"]["ReferralPlaceDto"][];
             dependants: number | null;
-            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "removal-planned")[] | null;
+            urgency: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[] | null;
             rights: components["schemas"]["ReferralRightsDto"] | null;
             screening: components["schemas"]["ReferralScreeningBody"];
             /** @enum {string} */
@@ -25374,7 +25444,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info

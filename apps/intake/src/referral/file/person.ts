@@ -59,9 +59,15 @@ export function childSince(file: WithRecords): Date | null {
   return all[all.findLastIndex(({ facts }) => !countsAsChild(facts.ageGroup)) + 1]?.at ?? null;
 }
 
-export const circumstancesOf = (facts: FormFacts): Circumstances => ({
+const circumstancesOf = (facts: FormFacts): Circumstances => ({
   isChild: countsAsChild(facts.ageGroup),
   isDetained: isDetained(facts),
+});
+
+/** Screening and border procedures are short, so decisions are due as for detention. The person's own periods stay as they are. */
+export const decisionCircumstancesOf = (facts: FormFacts): Circumstances => ({
+  ...circumstancesOf(facts),
+  isDetained: isDetained(facts) || facts.urgency?.includes('border-procedure') === true,
 });
 
 /** The last day of a period that protects the person. It is the latest that ever applied, so a change of circumstances never shortens it. */

@@ -6,11 +6,17 @@ import { closingOf, recordsOf } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import type { ReferralAct, ReferralAnswer } from '../file/referral-files.service.js';
 import { dayIn, latestDay } from '../mechanism/duration.js';
-import { problemIf } from '../record/record-times.js';
+import { futureInstant, instantBefore, instantOr, problemIf } from '../record/record-times.js';
 import { refuseFields } from '../record/refuse-fields.service.js';
 import { answeringFor, answerStep, notificationProblems, stepNamed } from './body-answers.service.js';
 import { isOneOf } from './decision.queries.js';
-import type { ReferralDecisionDto, ReferralNotificationDto, ReferralOpinionDto, ReferralReflectionDto } from './identification.dto.js';
+import type {
+  ReferralDecisionDto,
+  ReferralDisqualificationDto,
+  ReferralNotificationDto,
+  ReferralOpinionDto,
+  ReferralReflectionDto,
+} from './identification.dto.js';
 import { identificationOf } from './identification.js';
 
 /** `separation-of-duties` 403 if the caller referred the person or is one of `deciders`. */
@@ -81,6 +87,26 @@ export class ReferralDecisions {
       if (identificationOf(file, now).reflection.status !== 'running')
         throw new Problem('not-waivable', 409, 'No reflection period is running.');
       add('reflection-waiver', {}, { reasons });
+    });
+  }
+
+  disqualify(caller: Caller, referralId: string, { ground, reasons, happenedAt }: ReferralDisqualificationDto): Promise<ReferralAnswer> {
+    return this.files.act(caller, referralId, 'referral.decide', async (act) => {
+      const { file, now, add } = act;
+      const { keeper, disqualification = [] } = file.mechanism.description;
+      answeringFor(file.mechanism, [keeper], undefined, caller.organisation);
+      await refuseInvolved(act, caller);
+      const grounds = disqualification.join(', ') || 'it has none';
+      refuseFields(problemIf(!disqualification.includes(ground), 'ground', 'is-in', `must be a ground of this mechanism: ${grounds}`));
+      const { status, steps } = identificationOf(file, now);
+      const decision = steps.find((each) => each.step.gives !== undefined && each.status === 'positive')?.decision;
+      if (decision === undefined || status === 'refused')
+        throw new Problem('step-not-open', 409, 'Only a presumed or confirmed victim can be disqualified.', { obstacle: 'not-started' });
+      refuseFields(
+        futureInstant('happenedAt', happenedAt, now),
+        instantBefore('happenedAt', happenedAt, decision.happenedAt, 'the positive decision'),
+      );
+      add('disqualification', { ground, decisionId: decision.recordId }, { reasons }, instantOr(happenedAt, now));
     });
   }
 

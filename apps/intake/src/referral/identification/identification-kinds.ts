@@ -1,3 +1,4 @@
+import type { DisqualificationGround } from '@safeguard/contracts';
 import { CASEWORKERS, CASEWORKERS_AND_MONITOR, PERSONS_SIDE } from '../record/record-kind.js';
 import type { KindRules, KindsOf, Reasons } from '../record/record-kind.js';
 
@@ -57,6 +58,8 @@ export interface IdentificationRecords {
   'reflection-waiver': { facts: object; content: Reasons };
   /** The keeper will complete the identification even if the person leaves the country. */
   undertaking: { facts: object; content: Reasons };
+  /** National law withdraws the protection that a decision gave. Status, reflection period and safeguards do not change. */
+  disqualification: { facts: { readonly ground: DisqualificationGround; readonly decisionId: string }; content: Reasons };
   /** Whether the person has given a statement to investigators. */
   cooperation: { facts: { readonly given: boolean }; content: Reasons };
 }
@@ -74,5 +77,6 @@ export const IDENTIFICATION_KINDS: KindsOf<IdentificationRecords> = {
   reflection: { ...BY_IDENTIFIER, isFinal: true },
   'reflection-waiver': { addedBy: ['counsellor'], readers: CASEWORKERS_AND_MONITOR },
   undertaking: BY_IDENTIFIER,
+  disqualification: BY_IDENTIFIER,
   cooperation: { addedBy: ['identifier', 'representative', 'guardian'], readers: ['identifier', 'representative', 'guardian'] },
 };

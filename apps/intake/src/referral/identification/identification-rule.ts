@@ -1,4 +1,5 @@
 import { addDays } from '@safeguard/contracts';
+import { recordsOf } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import type { AlertCondition, ReferralRule, RuleResult } from '../file/referral-rule.js';
 import { afterDay, startOfDay } from '../mechanism/duration.js';
@@ -27,6 +28,12 @@ function alertsOf(file: ReferralFile, identification: Identification): AlertCond
         ? [{ code: 'AL-52', subject: `${step.id}-${since(openedAt)}`, from: dueAt, dueAt, reasons: ['step-overdue', step.id] }]
         : [],
     ),
+    ...recordsOf(file, 'disqualification').map(({ position, recordedAt }): AlertCondition => ({
+      code: 'AL-64',
+      subject: String(position),
+      from: recordedAt,
+      reasons: ['disqualified'],
+    })),
     ...endingSoon('reflection', reflection.status === 'running' ? reflection.minimumThrough : null, timeZone),
     ...endingSoon('permit', permit.status === 'valid' ? permit.validUntil : null, timeZone),
     ...endingSoon('review-window', pendingChallenges.length === 0 ? (reviewWindow?.through ?? null) : null, timeZone),

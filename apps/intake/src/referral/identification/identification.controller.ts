@@ -11,6 +11,7 @@ import {
   ReferralChallengeDto,
   ReferralChallengeOutcomeDto,
   ReferralDecisionDto,
+  ReferralDisqualificationDto,
   ReferralNotificationDto,
   ReferralOpinionDto,
   ReferralReflectionDto,
@@ -83,6 +84,18 @@ export class ReferralIdentificationController {
     @Body() { reasons }: ReferralReasonsDto,
   ): Promise<ReferralAnswer> {
     return this.decisions.undertake(caller, referralId, reasons);
+  }
+
+  @ReferralAction('disqualifications', 'referral.decide', {
+    summary: 'Records a disqualification from protection under national law. It ends no safeguard',
+    problems: ['not-your-body', 'separation-of-duties', 'step-not-open'],
+  })
+  disqualify(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Body() dto: ReferralDisqualificationDto,
+  ): Promise<ReferralAnswer> {
+    return this.decisions.disqualify(caller, referralId, dto);
   }
 
   @ReferralAction('challenges', 'referral.challenge', {

@@ -1,3 +1,5 @@
+import { DISQUALIFICATION_GROUNDS } from '@safeguard/contracts';
+import type { DisqualificationGround } from '@safeguard/contracts';
 import { Day, Flag, Instant, OneOf, OPTIONAL, Parts, ReasonsText, ReferralReasonsDto, Text, Uuid } from '../fields.dto.js';
 import { CHALLENGE_OUTCOMES, CHALLENGE_TYPES, OUTCOMES, VOTES } from './identification-kinds.js';
 import type { Outcome, Vote } from './identification-kinds.js';
@@ -60,6 +62,11 @@ export class ReferralChallengeOutcomeDto extends ReferralReasonsDto {
 
 export class ReferralReflectionDto extends ReferralReasonsDto {
   @Day({ description: 'The new last day. It cannot shorten the period' }) through!: string;
+}
+
+export class ReferralDisqualificationDto extends ReferralReasonsDto {
+  @OneOf(DISQUALIFICATION_GROUNDS, { description: 'One that the mechanism lists' }) ground!: DisqualificationGround;
+  @Instant(WHEN) happenedAt?: string;
 }
 
 export class ReferralCooperationDto {

@@ -1,4 +1,4 @@
-import { circumstancesOf, personOf } from '../file/person.js';
+import { decisionCircumstancesOf, personOf } from '../file/person.js';
 import { latestOf, recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { deadlineOf, durationFor } from '../mechanism/duration.js';
@@ -51,7 +51,9 @@ function decisionsOn(step: Step, context: Context): Decision[] {
 function startedStep(step: Step, openedAt: Date, context: Context): Omit<StepState, 'missingOpinions' | 'lacksCooperation'> {
   const { file, setAside } = context;
   const after = (start: Date, duration: VaryingDuration | undefined): Date | null =>
-    duration === undefined ? null : deadlineOf(start, durationFor(duration, circumstancesOf(personOf(file))), file.mechanism.calendar);
+    duration === undefined
+      ? null
+      : deadlineOf(start, durationFor(duration, decisionCircumstancesOf(personOf(file))), file.mechanism.calendar);
   const decisions = decisionsOn(step, context);
   const decision = decisions.find(({ facts }) => facts.outcome === 'positive') ?? decisions.at(-1);
   const restartedAt = setAside !== undefined && setAside.happenedAt > openedAt ? setAside.happenedAt : openedAt;

@@ -81,6 +81,9 @@ export class ClaimView {
 class LimitHintView {
   @ApiProperty({ enum: CLAIM_ROUTES }) route!: string;
   @ApiProperty({ example: '2y' }) limit!: string;
+  /** An earlier limit that may still apply to some claims. */
+  @ApiProperty({ type: String, nullable: true }) formerLimit!: string | null;
+  @ApiProperty() unverified!: boolean;
 }
 
 export class JusticeView {
@@ -96,4 +99,6 @@ export class JusticeView {
   @ApiProperty({ type: 'integer' }) openClaims!: number;
   /** The mechanism's usual time limits. They are hints: the lawyer enters each limitation date. */
   @ApiProperty({ type: [LimitHintView] }) limitHints!: readonly LimitHintView[];
+  /** For a confirmed victim, the mechanism's routes on which no claim is recorded. Empty for an identifier. */
+  @ApiProperty({ enum: CLAIM_ROUTES, isArray: true }) suggestedRoutes!: readonly string[];
 }

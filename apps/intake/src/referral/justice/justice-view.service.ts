@@ -3,7 +3,9 @@ import type { Caller } from '@safeguard/identity';
 import { latestOf, recordsOf } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import type { Open } from '../file/sealed-records.js';
+import { currentRound } from '../identification/steps.js';
 import { dayIn } from '../mechanism/duration.js';
+import { isUnverified } from '../mechanism/mechanism.js';
 import { claimsOf, NEXT_STATES } from './claims.js';
 import type { Claim } from './claims.js';
 import { JUSTICE_KINDS } from './justice-records.js';
@@ -50,6 +52,8 @@ export class JusticeViewService {
       ];
       const { calendar, description } = file.mechanism;
       const claims = claimsOf(file);
+      const { remedies = [] } = description;
+      const suggested = mayRead('claim') && currentRound(file).status === 'confirmed' ? remedies.map(({ route }) => route) : [];
       return {
         legalAid: aid === undefined ? null : { ...withId(aid), on: dayIn(aid.happenedAt, calendar.timeZone) },
         advice: recordsOf(file, 'legal-advice').map(withId),
@@ -58,7 +62,10 @@ export class JusticeViewService {
         offences: mayRead('offence') ? offencesOf(file).map((offence) => offenceView(offence, open)) : null,
         claims: mayRead('claim') ? claims.map((claim) => claimView(claim, open)) : null,
         openClaims: claims.filter(({ isFinal }) => !isFinal).length,
-        limitHints: (description.remedies ?? []).flatMap(({ route, limit }) => (limit === undefined ? [] : [{ route, limit }])),
+        limitHints: remedies.flatMap(({ route, limit, formerLimit = null }) =>
+          limit === undefined ? [] : [{ route, limit, formerLimit, unverified: isUnverified(description, `remedies.${route}`) }],
+        ),
+        suggestedRoutes: suggested.filter((route) => !claims.some((claim) => claim.route === route)),
       };
     });
   }

@@ -36,7 +36,7 @@ test('the lawyer reads everything, an identifier no offence or claim, and others
   expect(await justiceOf(id)).toMatchObject({
     offences: [{ status: 'dropped', description: 'Cannabis farm', review: { by: 'prosecutor', reasons: WHY } }],
     claims: [{ state: 'considered', limitationDate: null, amountClaimed: 7654321 }],
-    limitHints: expect.arrayContaining([{ route: 'state-fund', limit: '2y' }]),
+    limitHints: expect.arrayContaining([{ route: 'state-fund', limit: '2y', formerLimit: null, unverified: false }]),
   });
   expect(await justiceOf(id, 'ida.identifier')).toMatchObject({
     legalAid: { status: 'granted' },

@@ -104,7 +104,10 @@ test('names a folder without an installation file', async () => {
 test('the shipped mechanisms load, and their unverified values reach the API', async () => {
   const views = (await loadInstallation('apps/intake/test/mechanisms')).mechanisms.map(mechanismView);
   expect(views.map(({ state }) => state)).toEqual(['GB', 'BE', 'GE', 'XK']);
-  expect(views[2]).toMatchObject({ unverified: ['referrers', 'reflection'], review: { by: 'state-fund', within: { default: '30d' } } });
+  expect(views[2]).toMatchObject({
+    unverified: ['referrers', 'reflection', 'bodies.state-fund.title', 'remedies.state-fund'],
+    review: { by: 'state-fund', within: { default: '30d' } },
+  });
 });
 
 test('no referral code names a shipped country', () => {

@@ -9,10 +9,20 @@ const durationView = (duration: VaryingDuration): DurationView => (typeof durati
 const optional = (duration: VaryingDuration | undefined): DurationView | null => (duration === undefined ? null : durationView(duration));
 
 export function mechanismView({ id, title, digest, description, organisations }: BoundMechanism): MechanismView {
-  const { state, timeZone, keeper, referrers, reflection, remedies = [], unverified = [], sources = [] } = description;
+  const {
+    state,
+    timeZone,
+    keeper,
+    referrers,
+    reflection,
+    disqualification = [],
+    remedies = [],
+    unverified = [],
+    sources = [],
+  } = description;
   const review = reviewOf(description);
   return {
-    ...{ id, title, state, timeZone, digest, keeper, referrers, unverified, sources },
+    ...{ id, title, state, timeZone, digest, keeper, referrers, disqualification, unverified, sources },
     bodies: Object.entries(description.bodies).map(([bodyId, body]) => ({
       id: bodyId,
       title: body.title ?? bodyId,
@@ -36,6 +46,6 @@ export function mechanismView({ id, title, digest, description, organisations }:
     })),
     reflection: { from: reflection.from, minimum: durationView(reflection.minimum), until: reflection.until ?? null },
     review: { by: review.by, within: durationView(review.within) },
-    remedies: remedies.map(({ route, limit = null }) => ({ route, limit })),
+    remedies: remedies.map(({ route, limit = null, formerLimit = null }) => ({ route, limit, formerLimit })),
   };
 }

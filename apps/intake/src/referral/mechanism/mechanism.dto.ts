@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { FACTS, REFERRER_KINDS } from '@safeguard/contracts';
+import { DISQUALIFICATION_GROUNDS, FACTS, REFERRER_KINDS } from '@safeguard/contracts';
 
 const TEXT_OR_NULL = { type: String, nullable: true } as const;
 
@@ -48,6 +48,7 @@ class MechanismReviewView {
 class MechanismRemedyView {
   @ApiProperty({ enum: ['criminal', 'civil', 'labour', 'state-fund', 'assets'] }) route!: string;
   @ApiProperty(TEXT_OR_NULL) limit!: string | null;
+  @ApiProperty({ ...TEXT_OR_NULL, description: 'An earlier limit that may still apply to some claims' }) formerLimit!: string | null;
 }
 
 export class MechanismView {
@@ -62,6 +63,8 @@ export class MechanismView {
   @ApiProperty({ type: [MechanismStepView] }) steps!: readonly MechanismStepView[];
   @ApiProperty() reflection!: MechanismReflectionView;
   @ApiProperty() review!: MechanismReviewView;
+  @ApiProperty({ enum: DISQUALIFICATION_GROUNDS, isArray: true, description: 'The grounds that national law has' })
+  disqualification!: readonly string[];
   @ApiProperty({ type: [MechanismRemedyView] }) remedies!: readonly MechanismRemedyView[];
   @ApiProperty({ type: [String], example: ['reflection', 'steps.final.within'], description: 'Values not checked against a legal text' })
   unverified!: readonly string[];

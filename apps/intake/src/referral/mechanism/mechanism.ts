@@ -1,4 +1,4 @@
-import type { FACTS, OrganisationCalendar, ReferrerKind } from '@safeguard/contracts';
+import type { ClaimRoute, DisqualificationGround, FACTS, OrganisationCalendar, ReferrerKind } from '@safeguard/contracts';
 import type { Duration, VaryingDuration } from './duration.js';
 
 /** What `after` and `reflection.from` name instead of a step. */
@@ -26,6 +26,13 @@ export interface Step {
   readonly onSilence?: 'grant';
 }
 
+export interface Remedy {
+  readonly route: ClaimRoute;
+  readonly limit?: Duration;
+  /** An earlier limit that may still apply to some claims. */
+  readonly formerLimit?: Duration;
+}
+
 /** The content of a mechanism file (docs/operations/mechanisms.md). Referrals store it, so add fields and never rename one. */
 export interface Mechanism {
   readonly title?: string;
@@ -37,7 +44,8 @@ export interface Mechanism {
   readonly steps: readonly Step[];
   readonly reflection: { readonly from: string; readonly minimum: VaryingDuration; readonly until?: string };
   readonly review?: { readonly by?: string; readonly within?: VaryingDuration };
-  readonly remedies?: readonly { readonly route: 'criminal' | 'civil' | 'labour' | 'state-fund' | 'assets'; readonly limit?: Duration }[];
+  readonly disqualification?: readonly DisqualificationGround[];
+  readonly remedies?: readonly Remedy[];
   readonly checklist?: Readonly<Record<string, { readonly answer: 'yes' | 'partly' | 'no' | 'unknown'; readonly source?: string }>>;
   /** Paths of the values that nobody checked against a legal text, such as `steps.final.within`. */
   readonly unverified?: readonly string[];
@@ -56,6 +64,20 @@ export interface BoundMechanism {
   readonly organisations: ReadonlyMap<string, string>;
   readonly calendar: OrganisationCalendar;
 }
+
+const isAboutRemedies = (path: string): boolean => path.split('.')[0] === 'remedies';
+
+/** A referral keeps its procedure. Remedies and grounds of disqualification set no deadline in it, and follow today's law. */
+export function withCurrentLaw(stored: Mechanism, current: Mechanism | undefined): Mechanism {
+  if (current === stored || current?.state !== stored.state) return stored;
+  const { remedies = [], disqualification = [], unverified = [] } = current;
+  const kept = (stored.unverified ?? []).filter((path) => !isAboutRemedies(path));
+  return { ...stored, remedies, disqualification, unverified: [...kept, ...unverified.filter(isAboutRemedies)] };
+}
+
+/** Whether the mechanism lists this path as unverified, or something that contains it. */
+export const isUnverified = ({ unverified = [] }: Mechanism, path: string): boolean =>
+  unverified.some((listed) => `${path}.`.startsWith(`${listed}.`));
 
 export const reviewOf = ({ review, keeper }: Mechanism): { readonly by: string; readonly within: VaryingDuration } => ({
   by: review?.by ?? keeper,

@@ -7,6 +7,7 @@ import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { Referral } from '../referral.entity.js';
 import type { Installation } from './installation.loader.js';
+import { withCurrentLaw } from './mechanism.js';
 import type { BoundMechanism, Mechanism } from './mechanism.js';
 import { StoredMechanism } from './stored-mechanism.entity.js';
 
@@ -52,7 +53,7 @@ export class Mechanisms {
       id,
       title: current?.title ?? description.title ?? description.state,
       digest,
-      description,
+      description: withCurrentLaw(description, current?.description),
       keeper,
       organisations: new Map([...(current?.organisations ?? []), [description.keeper, keeper]]),
       calendar: { ...(current?.calendar ?? USUAL_CALENDAR), timeZone: description.timeZone },

@@ -4,7 +4,7 @@ import type { Fault, Path } from './checked-yaml.js';
 import { shortestDays } from './duration.js';
 import type { Duration } from './duration.js';
 import { REFERRAL } from './mechanism.js';
-import type { Mechanism, Step } from './mechanism.js';
+import type { Mechanism, Remedy, Step } from './mechanism.js';
 
 /** Council of Europe Convention on Action against Trafficking in Human Beings (CETS 197), article 13. */
 const LEAST_REFLECTION_DAYS = 30;
@@ -56,10 +56,10 @@ function reflectionFaults({ reflection: { from, minimum, until }, steps }: Mecha
   ];
 }
 
-/** Steps are named by their id: `steps.final.within`. */
+/** Steps are named by their id and remedies by their route: `steps.final.within`, `remedies.labour`. */
 function hasValueAt(value: unknown, [name, ...rest]: readonly string[]): boolean {
   if (name === undefined) return value !== undefined;
-  if (Array.isArray(value)) return hasValueAt(value.find((item: Partial<Step>) => item.id === name), rest); // prettier-ignore
+  if (Array.isArray(value)) return hasValueAt(value.find((item: Partial<Step & Remedy>) => (item.id ?? item.route) === name), rest); // prettier-ignore
   return typeof value === 'object' && value !== null && hasValueAt(new Map(Object.entries(value)).get(name), rest);
 }
 

@@ -72,7 +72,8 @@ test('the self-assessment computes five answers from each description and leaves
   const { items } = bodyOf<SelfAssessmentListView>(await intake.get('mona.monitor', '/api/referral-statistics/self-assessment'));
   const questionsOf = (id: string) => items.find(({ mechanism }) => mechanism === id).questions;
   const computed = (id: string) => [1, 2, 3, 4, 16].map((number) => questionsOf(id)[number - 1].answer).join(' ');
-  expect(['gb', 'ge'].map(computed)).toEqual(['yes yes yes yes yes', 'yes yes yes unknown unknown']);
+  expect(['gb', 'ge'].map(computed)).toEqual(['yes yes yes yes yes', 'yes yes yes unknown yes']);
+  expect(['gb', 'ge'].map((id) => questionsOf(id)[15].unverified)).toEqual([false, true]);
   expect(questionsOf('be')[2]).toMatchObject({ answer: 'no', computedFrom: 'steps' });
   expect(questionsOf('ge')[0]).toMatchObject({ answer: 'yes', unverified: true });
   expect(questionsOf('gb').map(({ question }) => question)).toEqual(Array.from({ length: 20 }, (_, index) => index + 1));

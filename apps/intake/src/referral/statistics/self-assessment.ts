@@ -1,3 +1,4 @@
+import { isUnverified } from '../mechanism/mechanism.js';
 import type { Mechanism, Step } from '../mechanism/mechanism.js';
 
 export const ASSESSMENT_ANSWERS = ['yes', 'partly', 'no', 'unknown'] as const;
@@ -37,27 +38,27 @@ function computed({
   steps,
   review,
   remedies = [],
-}: Mechanism): Partial<Record<number, readonly [field: string, Answer] | undefined>> {
+}: Mechanism): Partial<Record<number, readonly [field: string, Answer, path?: string] | undefined>> {
   const first = steps.find(({ gives }) => gives !== undefined);
   return {
     1: ['referrers', yesIf(referrers.includes('ngo'))],
     2: first && [`steps.${first.id}.within`, yesIf(first.within !== undefined)],
     3: ['steps', yesIf(steps.some((step) => step.gives === 'confirmed' && !needsCooperation(step, steps)))],
     4: review && ['review', 'yes'],
-    16: remedies.some(({ route }) => route === 'state-fund') ? ['remedies', 'yes'] : undefined,
+    16: remedies.some(({ route }) => route === 'state-fund') ? ['remedies', 'yes', 'remedies.state-fund'] : undefined,
   };
 }
 
 /** What the description shows takes precedence over its checklist. There is no score. */
 export function assess(mechanism: Mechanism): AssessedQuestion[] {
-  const [found, { checklist = {}, unverified = [] }] = [computed(mechanism), mechanism];
-  const isUnverified = (field: string): boolean => unverified.some((path) => `${field}.`.startsWith(`${path}.`));
+  const [found, { checklist = {} }] = [computed(mechanism), mechanism];
   return PILLARS.flatMap((pillar) =>
     QUESTIONS[pillar].map((question) => {
       const stated = checklist[String(question)];
-      const [field = null, answer = stated?.answer ?? 'unknown'] = found[question] ?? [];
+      const [field = null, answer = stated?.answer ?? 'unknown', path = field] = found[question] ?? [];
       const source = stated?.answer === answer ? (stated.source ?? null) : null;
-      return { question, pillar, answer, computedFrom: field, unverified: isUnverified(field ?? `checklist.${String(question)}`), source };
+      const unverified = isUnverified(mechanism, path ?? `checklist.${String(question)}`);
+      return { question, pillar, answer, computedFrom: field, unverified, source };
     }),
   );
 }
