@@ -1,4 +1,4 @@
-/** Stores a small installation through the public API and writes it to FIXTURE_FOLDER. See format-1/README.md. */
+/** Stores a small installation through the public API and writes it to FIXTURE_FOLDER. See README.md. */
 import { ED25519, encodeVerifierKey, verifierKey } from '@safeguard/audit';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
@@ -6,12 +6,14 @@ import { Browser, DATABASE_ROLES, SoftwareAuthenticator, until } from '@safeguar
 import { zipSync } from 'fflate';
 import { execFileSync } from 'node:child_process';
 import { createPublicKey } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { agreedToHandover, baselineCase, caseOf, confirmed, dayFrom, flightToTirana, inState, ready, registered } from '../e2e/cases.js';
 import { form, join as acceptInvitation, questionOf } from '../e2e/invited.js';
 import { Mesh } from '../e2e/mesh.js';
+import { FixtureReferrals, REFERRAL_SETTINGS } from './fixture-referrals.js';
+import { storeStaff } from './fixture-staff.js';
 
 const DATABASES = Object.keys(DATABASE_ROLES) as (keyof typeof DATABASE_ROLES)[];
 const LOGS = DATABASES.filter((name) => name !== 'intake-keys');
@@ -26,17 +28,24 @@ const reasons = 'Written down for the compatibility fixture.';
 
 let mesh: Mesh;
 let settings: Readonly<Record<string, string>>;
-const files = mkdtempSync(join(tmpdir(), 'safeguard-fixture-'));
+const data = mkdtempSync(join(tmpdir(), 'safeguard-fixture-'));
 beforeAll(async () => {
+  for (const name of ['files', 'referrals']) mkdirSync(join(data, name));
+  for (const [name, content] of Object.entries(REFERRAL_SETTINGS)) writeFileSync(join(data, 'referrals', name), content);
   mesh = await Mesh.start({
     signIn: true,
-    environment: { COUNTRY_RISK_DEMONSTRATION: 'false', REINTEGRATION_PARTNER_DEMONSTRATION: 'false', INTAKE_FILES_FOLDER: files },
+    environment: {
+      COUNTRY_RISK_DEMONSTRATION: 'false',
+      REINTEGRATION_PARTNER_DEMONSTRATION: 'false',
+      INTAKE_FILES_FOLDER: join(data, 'files'),
+      INTAKE_REFERRAL_FOLDER: join(data, 'referrals'),
+    },
     beforeStart: (_, environment) => void (settings = environment),
   });
 });
 afterAll(async () => {
   await mesh.stop();
-  rmSync(files, { recursive: true });
+  rmSync(data, { recursive: true });
 });
 
 async function ok(request: ReturnType<Mesh['get']>) {
@@ -64,6 +73,20 @@ async function importIndicators() {
   ].join('\n');
   const preview = await ok(mesh.upload('ana.analyst', '/api/indicator-imports?source=analyst-table', 'text/csv', table));
   await post('anton.analyst', `/api/indicator-imports/${preview.importId}/application`, { loweredSeen: preview.loweredDigest });
+}
+
+/** It covers the destination, so every stored review depends on it. */
+async function addPublisher(): Promise<string> {
+  const scores = 'Country,Score\nAlbania,91\nChile,58\nFiji,37\n';
+  const { uploadId } = await ok(mesh.upload('ana.analyst', '/api/publishers/uploads', 'text/csv', scores));
+  const { publisherId } = await post('ana.analyst', '/api/publishers', {
+    ...{ uploadId, layout: { sheet: '', headerRow: 1, countryColumn: 'A', valueColumn: 'B' } },
+    ...{ publisher: 'Invented Institute', title: 'Access to courts', licence: 'CC BY 4.0', address: 'https://institute.example' },
+    ...{ dimension: 'D2', direction: 'higher-is-better', scale: { min: 0, max: 100 }, thresholds: { moderate: 60, high: 40, extreme: 20 } },
+    ...{ staleAfterMonths: 24, edition: 'first', referenceEnd: dayFrom(mesh, -30) },
+  });
+  await post('anton.analyst', `/api/publishers/${publisherId}/confirmation`);
+  return publisherId;
 }
 
 async function vetPartner() {
@@ -208,10 +231,17 @@ async function answersFor(caseRef: string, state: string) {
   const reviews = await mesh.get('mona.monitor', `/api/risk-reviews?caseRef=${caseRef}`);
   return {
     caseRef,
-    view: Object.fromEntries([...fields, 'review', 'approval', 'draft'].map((field) => [field, view[field]])),
+    view: Object.fromEntries([...fields, 'review', 'approval', 'draft', 'halts', 'fromReferral'].map((field) => [field, view[field]])),
     identity: { status: identity.status, body: identity.ok ? identity.body : { type: identity.body.type } },
     reviews: reviews.body.items ?? [],
   };
+}
+
+/** Whole responses, by a name for the test. */
+async function responsesTo(requests: Record<string, [user: DemoUserName, path: string]>) {
+  const responses: Record<string, object> = {};
+  for (const [name, [user, path]] of Object.entries(requests)) responses[name] = { user, path, body: await ok(mesh.get(user, path)) };
+  return responses;
 }
 
 /** No dump holds what waits in the broker, and only signed audit entries can be verified. */
@@ -229,14 +259,37 @@ async function waitUntilIdle() {
 test('makes the fixture', async () => {
   const folder = process.env['FIXTURE_FOLDER']!;
   await importIndicators();
+  const publisherId = await addPublisher();
   await vetPartner();
   await post('milan.monitor', '/api/subscriptions', { channel: 'email', address: 'milan@monitors.invalid' });
+  const referrals = new FixtureReferrals(mesh);
+  await referrals.begin();
   const stored = await storeCases();
+  const { linked, held } = await referrals.finish();
+  Object.assign(stored, { linkedToReferral: [linked, 'blocked'], heldByReferral: [held, 'blocked'] });
+  const notes = `/api/returns/${stored['blocked']![0]}/notes`;
+  await post('olga.officer', notes, { kind: 'call', happenedOn: dayFrom(mesh, -1), text: 'Called the shelter in Durrës.\nNo answer.' });
+  await post('sara.senior', notes, { kind: 'meeting', text: reasons });
   const headers = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="certificate.pdf"' };
   const { fileId } = await ok(mesh.raw('olga.officer', 'post', `/api/returns/${stored['blocked']![0]}/files`, DOCUMENT, headers));
   await waitUntilIdle();
   const cases: Record<string, object> = {};
   for (const [name, [caseRef, state]] of Object.entries(stored)) cases[name] = await answersFor(caseRef, state);
+  const file = (state: string) => `/api/referrals/${referrals.ids[state]}`;
+  const responses = await responsesTo({
+    ...Object.fromEntries(Object.keys(referrals.ids).map((state) => [`referral "${state}"`, ['ida.identifier', file(state)]])),
+    'the compensation claim': ['rita.representative', `${file('confirmed')}/justice`],
+    'the link to a return': ['ida.identifier', `${file('confirmed')}/matches`],
+    'the unanswered match': ['ida.identifier', `${file('referred')}/matches`],
+    'the list of case notes': ['olga.officer', notes],
+    'the added publisher': ['ana.analyst', `/api/publishers/${publisherId}`],
+  });
+  for (const state of Object.keys(referrals.ids)) expect(responses[`referral "${state}"`]).toMatchObject({ body: { state } });
+  const officer = await storeStaff({
+    DATABASE_URL: mesh.database('issuer').url('issuer_app'),
+    ISSUER_KEY_FILE: settings['ISSUER_KEY_FILE']!,
+    AUDIT_KEY_FILE: settings['AUDIT_KEY_FILE']!,
+  });
   const { items: alerts } = await ok(mesh.get('mona.monitor', '/api/alerts?limit=100'));
   await waitUntilIdle();
   for (const service of ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification'] as const)
@@ -251,6 +304,8 @@ test('makes the fixture', async () => {
   const expected = {
     storedAt: mesh.clock.now(),
     cases,
+    responses,
+    officer,
     file: { fileId, content: DOCUMENT },
     alerts: alerts.map(({ alertId, code, caseRef }: Record<string, unknown>) => ({ alertId, code, caseRef })),
     logs,
@@ -263,8 +318,8 @@ test('makes the fixture', async () => {
     'keys/audit.key': readFileSync(settings['AUDIT_KEY_FILE']!),
     'keys/notification.key': Buffer.from(settings['NOTIFICATION_KEYS']!),
   };
-  for (const name of readdirSync(files, { recursive: true, encoding: 'utf8' }))
-    if (statSync(join(files, name)).isFile()) entries[`files/${name}`] = readFileSync(join(files, name));
+  for (const name of readdirSync(data, { recursive: true, encoding: 'utf8' }))
+    if (statSync(join(data, name)).isFile()) entries[name] = readFileSync(join(data, name));
   for (const name of DATABASES) {
     // INSERT statements, and none of psql's own commands: any client can load the dump.
     const dump = execFileSync('pg_dump', ['--rows-per-insert=1000', mesh.database(name).superUrl], { encoding: 'utf8', maxBuffer: 1e8 });

@@ -1,14 +1,37 @@
 import { DatabaseSource, parseVerifierKey, readSigned, verifyLog } from '@safeguard/audit';
-import { until } from '@safeguard/testing';
+import { Browser, until } from '@safeguard/testing';
 import type { DatabaseService } from '@safeguard/testing';
+import { decodeJwt } from 'jose';
+import type { Tokens } from '../../apps/issuer/test/issuer-world.js';
+import { bodyOf, refusalOf, WHY } from '../../apps/intake/test/referral-setup.js';
 import { baselineCase, caseOf, inState, registered } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { StoredInstallation } from './stored-installation.js';
+import { oneTimeCode } from './stored-issuer.js';
 
-// The tests share one installation and run in order: those that read come before those that change it.
-describe('data stored by release b92099ab', () => {
-  const installation = new StoredInstallation(new URL('format-1/installation.zip', import.meta.url));
-  const { cases, file, alerts, logs } = installation.expected;
+const RELEASES = [
+  { version: '0.1.0', format: 1, reviewCount: 16 },
+  { version: '0.2.0', format: 2, reviewCount: 19 },
+];
+
+/** Members of a response that come from today's settings and rules, not from stored data. */
+const NOT_STORED = new Set([
+  'mechanism',
+  'roles',
+  'mayRetract',
+  'decidableBy',
+  'closingBlocks',
+  'nextStates',
+  'limitHints',
+  'fields',
+  'impact',
+]);
+const storedPartOf = (body: object) => JSON.parse(JSON.stringify(body, (key, value) => (NOT_STORED.has(key) ? undefined : value)));
+
+// A release's tests share one installation and run in order: those that read come before those that change it.
+describe.each(RELEASES)('data stored by release $version', ({ format, reviewCount }) => {
+  const installation = new StoredInstallation(new URL(`format-${format}/installation.zip`, import.meta.url));
+  const { cases, file, alerts, logs, responses, officer } = installation.expected;
   const names = Object.keys(cases);
   let mesh: Mesh;
   beforeAll(async () => {
@@ -22,7 +45,7 @@ describe('data stored by release b92099ab', () => {
 
   async function expectReviewsToReplay() {
     const reviews = names.filter((name) => name !== 'erased').flatMap((name) => cases[name].reviews);
-    expect(reviews).toHaveLength(16);
+    expect(reviews).toHaveLength(reviewCount);
     for (const { reviewId, outcomeDigest } of reviews) {
       const { body } = await mesh.send('mona.monitor', 'post', `/api/risk-reviews/${reviewId}/replay`, {});
       expect(body).toMatchObject({ reviewId, identical: true, replayed: { outcomeDigest } });
@@ -31,8 +54,8 @@ describe('data stored by release b92099ab', () => {
 
   test.each(names)('case "%s" keeps its state, facts, evidence and links', async (name) => {
     const view = structuredClone(cases[name].view);
-    // The release wrongly reported a suspension after a cleared departure, once the evidence had expired.
-    if (view.approval?.clearedReviewId) view.approval.suspendedBecause = null;
+    // Release 0.1.0 wrongly reported a suspension after a cleared departure, once the evidence had expired.
+    if (format === 1 && view.approval?.clearedReviewId) view.approval.suspendedBecause = null;
     expect((await caseOf(mesh, cases[name].caseRef)).body).toMatchObject(view);
   });
 
@@ -68,8 +91,69 @@ describe('data stored by release b92099ab', () => {
   });
 
   test('the invited lawyer keeps the account', async () => {
-    expect(await installation.fromIssuer('/api/accounts')).toMatchObject({ items: [{ name: 'Lea Lawyer', endedAt: null }] });
+    const { body } = await (await installation.issuer()).ask('olga.officer', 'GET', '/api/accounts');
+    expect(body).toMatchObject({ items: [{ name: 'Lea Lawyer', endedAt: null }] });
   });
+
+  if (format >= 2) {
+    const referralIn = (state: string) => responses[`referral "${state}"`];
+
+    const CLAIM = 'the compensation claim';
+    async function expectAsStored(name: string) {
+      const { user, path, body } = responses[name];
+      expect(bodyOf(await mesh.get(user, path))).toMatchObject(storedPartOf(body));
+    }
+
+    test.each(Object.keys(responses).filter((name) => name !== CLAIM))('%s reads as it was stored', expectAsStored);
+
+    test('an officer signs in with a built-in account, and both operators keep theirs', async () => {
+      const [issuer, browser] = [await installation.issuer(), new Browser()];
+      const { page, verifier } = await issuer.beginSignIn(browser);
+      const code = oneTimeCode(officer.secret, new Date(installation.expected.storedAt));
+      const { access_token: token } = (await issuer.finishSignIn(browser, page.url, verifier, { key: officer.key, code })) as Tokens;
+      expect(decodeJwt(token)).toMatchObject({ organisation: 'ministry', roles: ['officer'] });
+      const { body } = await issuer.ask({ sub: 'third.operator', organisation: 'office', roles: ['operator'] }, 'GET', '/api/accounts');
+      for (const name of ['Oda Operator', 'Omar Operator'])
+        expect(body['items']).toContainEqual(expect.objectContaining({ name, roles: ['operator'], endedAt: null }));
+    });
+
+    test('an officer cannot change what the linked referral filled', async () => {
+      const { caseRef, view } = cases.linkedToReferral;
+      const change = { facts: { remedyStatus: 'waived' } };
+      expect(refusalOf(await mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, change, view.revision))).toBe(
+        '409 kept-by-referral',
+      );
+    });
+
+    test('the compensation claim reads as it was stored and moves on, and the linked return follows', async () => {
+      const { body } = responses[CLAIM];
+      const { path } = referralIn('confirmed');
+      // Only a lawyer reads claims. Account IDs contain the test issuer's port, so the stored invitation names another account.
+      bodyOf(
+        await mesh.send('ida.identifier', 'post', `${path}/invitations`, {
+          userId: mesh.userIdOf('rita.representative'),
+          role: 'representative',
+        }),
+      );
+      await expectAsStored(CLAIM);
+      const arrangements = { representative: true, powerOfAttorney: true, safeContact: true, paymentRoute: true };
+      bodyOf(await mesh.send('rita.representative', 'post', `${path}/claims/${body.claims[0].claimId}/abroad`, arrangements));
+      await until(async () => (await caseOf(mesh, cases.linkedToReferral.caseRef)).body.facts.remedyStatus === 'continues-from-abroad');
+    });
+
+    test('a stored referral gets its final decision', async () => {
+      const decision = { step: 'final', outcome: 'positive', reasons: WHY };
+      const response = await mesh.send('ida.identifier', 'post', `${referralIn('reasonable-grounds').path}/decisions`, decision);
+      expect(bodyOf(response)).toMatchObject({ state: 'confirmed' });
+    });
+
+    test('a stored referral holds a new return of the same person', async () => {
+      const { identity } = referralIn('reasonable-grounds').body.person;
+      const persons = [{ role: 'principal', identity: { names: identity.names, birthDate: identity.birthDate } }];
+      const caseRef = await registered(mesh, { ...baselineCase(mesh), persons });
+      await until(async () => (await caseOf(mesh, caseRef)).body.halts.includes('referral'));
+    });
+  }
 
   test('a family departs on its stored approvals', async () => {
     for (const member of [cases.mother, cases.child]) expect((await act(member, 'departure')).body).toMatchObject({ state: 'departed' });

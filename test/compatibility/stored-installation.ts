@@ -1,6 +1,5 @@
 import { migrate } from '@safeguard/persistence';
-import { Clock } from '@safeguard/platform';
-import { DATABASE_ROLES, testDatabase, testIssuer, testSignInIssuer } from '@safeguard/testing';
+import { AdjustableClock, DATABASE_ROLES, testDatabase } from '@safeguard/testing';
 import type { DatabaseService, TestDatabase } from '@safeguard/testing';
 import { unzipSync } from 'fflate';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,10 +11,12 @@ import { SCHEMA as GATEWAY } from '../../apps/gateway/src/database/index.js';
 import { SCHEMA as INTAKE_KEYS } from '../../apps/intake/src/database/keys/index.js';
 import { SCHEMA as INTAKE } from '../../apps/intake/src/database/index.js';
 import { SCHEMA as ISSUER } from '../../apps/issuer/src/database/index.js';
+import type { IssuerWorld } from '../../apps/issuer/test/issuer-world.js';
 import { SCHEMA as NOTIFICATION } from '../../apps/notification/src/database/index.js';
 import { SCHEMA as PARTNER } from '../../apps/reintegration-partner/src/database/index.js';
 import { Mesh } from '../e2e/mesh.js';
 import { fixedCountryData } from './fixed-country-data.js';
+import { startIssuer } from './stored-issuer.js';
 
 const SCHEMAS = {
   intake: INTAKE,
@@ -46,6 +47,7 @@ export class StoredInstallation {
   private readonly closers: (() => unknown)[] = [];
   private folder = '';
   private issuerDatabase!: TestDatabase;
+  private runningIssuer?: IssuerWorld;
 
   constructor(archive: URL) {
     this.entries = unzipSync(readFileSync(archive));
@@ -59,6 +61,7 @@ export class StoredInstallation {
         COUNTRY_RISK_DEMONSTRATION: 'false',
         REINTEGRATION_PARTNER_DEMONSTRATION: 'false',
         INTAKE_FILES_FOLDER: join(this.folder, 'files'),
+        ...('referrals/installation.yaml' in this.entries && { INTAKE_REFERRAL_FOLDER: join(this.folder, 'referrals') }),
         INTAKE_PERSON_KEY_FILE: join(this.folder, 'keys/person.key'),
         GATEWAY_SESSION_KEY_FILE: join(this.folder, 'keys/session.key'),
         AUDIT_KEY_FILE: join(this.folder, 'keys/audit.key'),
@@ -69,19 +72,16 @@ export class StoredInstallation {
     this.closers.push(() => this.mesh.stop());
   }
 
-  /** Starts the issuer on its stored database, and reads from it as an officer. */
-  async fromIssuer(path: string): Promise<unknown> {
-    const trusted = await testIssuer();
-    this.closers.push(() => trusted.close());
-    const settings = {
+  /** Starts the issuer on its stored database, unless it runs already. */
+  async issuer(): Promise<IssuerWorld> {
+    if (this.runningIssuer !== undefined) return this.runningIssuer;
+    const issuer = await startIssuer(new AdjustableClock(this.expected.storedAt), {
       DATABASE_URL: this.issuerDatabase.url('issuer_app'),
       ISSUER_KEY_FILE: join(this.folder, 'keys/issuer.key'),
       AUDIT_KEY_FILE: join(this.folder, 'keys/audit.key'),
-    };
-    const issuer = await testSignInIssuer(settings, [[Clock, this.mesh.clock]], trusted.issuers);
-    this.closers.push(() => issuer.close());
-    const response = await fetch(issuer.address + path, { headers: { authorization: `Bearer ${await trusted.token('olga.officer')}` } });
-    return response.json();
+    });
+    this.closers.push(() => issuer.stop());
+    return (this.runningIssuer = issuer);
   }
 
   database(service: DatabaseService, mesh = this.mesh): TestDatabase {
@@ -119,7 +119,7 @@ export class StoredInstallation {
     // A restored dump suspends every approval unless the operator states that nothing was lost.
     await execute(mesh.database('intake').ownerUrl, 'SELECT note_restore()');
     // The services and the database's guards continue from the time of the dump. Retention alone goes by the host's clock.
-    await mesh.advance({ minutes: Math.ceil((Date.parse(this.expected.storedAt) - Date.now()) / 60_000) });
+    await mesh.advance({ minutes: Math.ceil((Date.parse(this.expected.storedAt) - mesh.clock.now().getTime()) / 60_000) });
     await mesh.rows('intake', 'UPDATE retention_clock SET reached = now()');
     mesh.overrides = await fixedCountryData(mesh);
   }
