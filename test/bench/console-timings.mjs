@@ -9,6 +9,8 @@ const SLOWER = { rate: 4 };
 const PHONE = { width: 412, height: 823 };
 const DESK = { width: 1_280, height: 900 };
 const PATIENCE_MS = 120_000;
+/** How long somebody reads the worklist before choosing a case. */
+const READING_MS = 5_000;
 
 async function opened(browser, storageState, { network, viewport }) {
   const context = await browser.newContext({ storageState, viewport, locale: 'en' });
@@ -62,6 +64,36 @@ export async function firstPaint(browser, session, address) {
   }));
   await close();
   return { painted, complete };
+}
+
+/** Runs in the page. Notes the time from the next click until the case is painted in place of `link`, with nothing left loading. */
+function noteCaseOpened(link) {
+  const watch = ({ timeStamp: clickedAt }) => {
+    const observer = new MutationObserver(() => {
+      if (link.isConnected || !document.querySelector('main h2') || document.querySelector('main .mantine-Loader-root')) return;
+      observer.disconnect();
+      const note = () => (globalThis.openedAfter = performance.now() - clickedAt);
+      requestAnimationFrame(() => scheduler.postTask(note, { priority: 'user-blocking' }));
+    });
+    observer.observe(document, { subtree: true, childList: true });
+  };
+  addEventListener('click', watch, { capture: true, once: true });
+}
+
+/** Milliseconds from a click in the worklist until the case is shown. The browser has cached only what the worklist fetched. */
+export async function openCase(browser, session, address) {
+  const { page, close } = await opened(browser, session, { network: SLOW_4G, viewport: PHONE });
+  await page.goto(`${address}/returns`, { waitUntil: 'commit' });
+  // A case's address contains its UUID.
+  const link = page.locator('main a[href^="/returns/"][href*="-"]:visible').first();
+  await link.waitFor();
+  await pause(READING_MS);
+  await link.evaluate(noteCaseOpened);
+  await link.click();
+  await page.waitForFunction(() => globalThis.openedAfter !== undefined, undefined, { polling: 200 });
+  const milliseconds = await page.evaluate(() => globalThis.openedAfter);
+  await close();
+  return milliseconds;
 }
 
 /** From each click or key to the next paint, as the browser itself measures it, along a case and its list. */

@@ -1,4 +1,4 @@
-/** What one officer waits for on an otherwise idle system: opening a case, saving an answer and approving. */
+/** What one officer waits for on an otherwise idle system: opening a case, saving an answer or a task, and approving. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { call, drive, percentiles } from './load.mjs';
 const BETWEEN_ACTIONS_MS = 60;
 const REVIEW_WITHIN_MS = 30_000;
 const REVIEWED = 'SELECT FROM risk_review JOIN planned_return p USING (return_id, revision) WHERE p.case_ref = $1';
+const ANSWER = { facts: { debtOutstanding: 'yes' } };
 const APPROVAL = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
 
 /** Each action takes a case that is ready for a decision, and throws unless it had its effect. */
@@ -21,16 +22,31 @@ export async function officerActions({ address, issuer, pools }) {
     if (status !== 200) throw new Error(`${method} ${path}: ${String(status)} ${text.slice(0, 500)}`);
     return JSON.parse(text);
   };
+  const untilReviewed = async (caseRef) => {
+    // The console is told when the review arrives and then fetches the case once. Polling the API instead would slow the review.
+    const deadline = performance.now() + REVIEW_WITHIN_MS;
+    while ((await pools.intake.query({ name: 'reviewed', text: REVIEWED }, [caseRef])).rowCount === 0 && performance.now() < deadline)
+      await pause(2);
+  };
+  const fetchReviewed = async (caseRef) => {
+    const { revision, review } = await request('GET', caseRef);
+    if (revision !== 2 || review === null) throw new Error(`The new revision of ${caseRef} was not reviewed.`);
+  };
   return {
     open: (caseRef) => request('GET', caseRef),
+    async patch(caseRef) {
+      await request('PATCH', caseRef, ANSWER);
+      await untilReviewed(caseRef);
+      await fetchReviewed(caseRef);
+    },
+    /** Release 0.1.0 has no tasks. */
+    hasTasks: async (caseRef) =>
+      (await call('GET', `${address}/api/returns/${caseRef}/tasks`, { headers: { authorization } })).status !== 404,
+    /** The requests of the console's task form. */
     async save(caseRef) {
-      await request('PATCH', caseRef, { facts: { debtOutstanding: 'yes' } });
-      // The console is told when the review arrives and then fetches the case once. Polling the API instead would slow the review.
-      const deadline = performance.now() + REVIEW_WITHIN_MS;
-      while ((await pools.intake.query({ name: 'reviewed', text: REVIEWED }, [caseRef])).rowCount === 0 && performance.now() < deadline)
-        await pause(2);
-      const { revision, review } = await request('GET', caseRef);
-      if (revision !== 2 || review === null) throw new Error(`The new revision of ${caseRef} was not reviewed.`);
+      await request('POST', `${caseRef}/tasks/risk`, ANSWER);
+      await untilReviewed(caseRef);
+      await Promise.all([fetchReviewed(caseRef), request('GET', `${caseRef}/tasks`)]);
     },
     async approve(caseRef) {
       const { state } = await request('POST', `${caseRef}/decision`, APPROVAL);
@@ -56,11 +72,12 @@ async function timeEach(caseRefs, action) {
 /** Percentiles in milliseconds of `turns` runs of each action. Also returns one of the approved cases. */
 export async function timeActions(system, turns) {
   const count = Math.ceil(turns * 1.25);
-  const [toSave, toApprove] = [await readyCases(system, count), await readyCases(system, count)];
-  const { open, save, approve } = await officerActions(system);
+  const [toPatch, toSave, toApprove] = [await readyCases(system, count), await readyCases(system, count), await readyCases(system, count)];
+  const { open, patch, hasTasks, save, approve } = await officerActions(system);
   return {
     open: await timeEach(toApprove, open),
-    save: await timeEach(toSave, save),
+    patch: await timeEach(toPatch, patch),
+    save: (await hasTasks(toSave[0])) ? await timeEach(toSave, save) : undefined,
     approve: await timeEach(toApprove, approve),
     approved: toApprove[0],
   };
