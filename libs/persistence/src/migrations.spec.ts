@@ -103,7 +103,7 @@ test('adopts a released database without running the baseline', async () => {
 test('leaves an older database untouched and names the release to install first', async () => {
   await builtByTypeOrm('Items1');
   const before = await contents();
-  await expect(migrate(database.ownerUrl, FIRST)).rejects.toThrow(/older.*Start release b92099ab/);
+  await expect(migrate(database.ownerUrl, FIRST)).rejects.toThrow(/older.*Start release 0\.1\.0/);
   expect(await contents()).toEqual(before);
 });
 

@@ -12,7 +12,7 @@ const HISTORY_TABLE = `CREATE TABLE IF NOT EXISTS migration (
 const BASELINE = 'baseline';
 /** Prefix of the row that holds the digest of the object files; its `timestamp` column holds their revision. */
 const OBJECTS = 'objects:';
-const FORMAT_1_RELEASE = 'b92099ab';
+const FORMAT_1_RELEASE = '0.1.0';
 
 interface HistoryRow {
   readonly name: string;
@@ -25,7 +25,8 @@ function refuseOlderDatabase(history: readonly HistoryRow[], schema: Schema): vo
   if (missing.length === 0) return;
   throw new Error(
     `This database is older than release ${FORMAT_1_RELEASE}: it lacks ${missing.length} of that release's migrations. ` +
-      `Nothing was changed. Start release ${FORMAT_1_RELEASE} on it once, then upgrade to this version.`,
+      `Nothing was changed. Start release ${FORMAT_1_RELEASE} on it once, then upgrade to this version. ` +
+      'docs/operations/upgrade.md says where to find it.',
   );
 }
 

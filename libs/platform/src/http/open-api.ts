@@ -1,6 +1,7 @@
 import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, SwaggerModule } from '@nestjs/swagger';
 import type { OpenAPIObject } from '@nestjs/swagger';
+import { VERSION } from '../version.js';
 import { PROBLEM_RESPONSE } from './api-problems.js';
 
 const PROBLEM = {
@@ -27,7 +28,7 @@ const PROBLEM = {
 
 /** The OpenAPI document of one service, from its controllers and DTOs. */
 export function openApiDocument(app: INestApplication, service: string): OpenAPIObject {
-  const config = new DocumentBuilder().setTitle(`safeguard ${service}`).setVersion('1').addBearerAuth().build();
+  const config = new DocumentBuilder().setTitle(`safeguard ${service}`).setVersion(VERSION).addBearerAuth().build();
   const document = SwaggerModule.createDocument(app, config, {
     operationIdFactory: (controller, method) => `${controller.replace(/Controller$/, '')}_${method}`,
   });
