@@ -46,9 +46,7 @@ function Details(cell: Cell) {
   const { news } = cell.row;
   return (
     <>
-      <div className="one-line dimmed" title={details}>
-        {details}
-      </div>
+      <div className="dimmed">{details}</div>
       {news !== null && news.length > 0 && (
         <Suspense>
           <News kinds={news} />
@@ -101,7 +99,7 @@ export const Cells = memo(function Cells(cell: Cell) {
   return (
     <>
       <th scope="row">
-        <Link href={`/returns/${caseRef}`} dir="ltr">
+        <Link className="work-title" href={`/returns/${caseRef}`} dir="ltr">
           {caseNumberOf(caseRef)}
         </Link>
       </th>

@@ -87,7 +87,7 @@ export function WorklistTable({ rows, more, sorting, choosing }: Props) {
   const { container, shown, measure, height, isPrinting } = visible;
   return (
     <>
-      <div className="worklist">
+      <div className="work-list">
         <table aria-label={t('menu.worklist')} aria-rowcount={more.hasNextPage ? -1 : rows.length + 1}>
           <thead>
             <tr aria-rowindex={1}>

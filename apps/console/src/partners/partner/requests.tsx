@@ -1,8 +1,8 @@
-import { Alert, Badge, Group, Paper, SegmentedControl, Stack, Text, Title } from '@mantine/core';
+import { Alert, SegmentedControl, Text, Title } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Redirect, useSearchParams } from 'wouter';
+import { Redirect, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
@@ -10,6 +10,8 @@ import { Loaded, Loading } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { WorkList, WorkRow } from '../../shared/ui/work-list.js';
 import { useAddressOfRequest, useIsLiaison } from './liaison.js';
 import { useLetters } from './offline-queue.js';
 import { confirmationIdOf } from './queued-report.js';
@@ -41,26 +43,11 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
     state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' || confirmation?.inDoubt === true ? confirmation.reaffirmBy : null;
   const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
   return (
-    <Paper component={Link} href={href} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">
-      <Stack gap={2}>
-        <Group justify="space-between" gap="xs">
-          <Text fw={600}>
-            {country !== null && `${format.country(country)} · `}
-            {t(`terms:age.${ageBand}`)}
-          </Text>
-          {isUnsent || (request.provisional && state !== 'confirmed') ? (
-            <Badge color={isUnsent ? 'orange' : 'gray'} variant="dot" tt="none">
-              {t(isUnsent ? 'letters.unsent' : 'provisional')}
-            </Badge>
-          ) : due === null ? (
-            <Badge color={unsettled === undefined ? 'green' : 'orange'} variant="dot" tt="none">
-              {t(unsettled ?? 'promised')}
-            </Badge>
-          ) : (
-            <Text size="sm">{t('due', { when: format.time(due) })}</Text>
-          )}
-        </Group>
-        <Text size="sm">
+    <WorkRow
+      href={href}
+      title={[...(country === null ? [] : [format.country(country)]), t(`terms:age.${ageBand}`)].join(' · ')}
+      details={
+        <>
           {isLiaison && (
             <>
               <bdi>{request.partnerName}</bdi>
@@ -68,17 +55,30 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
             </>
           )}
           {number}
-          {request.changes != null && ` · ${t('amended')}`}
           {isHost && ` · ${t('host')}`}
           {!isHost && caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
-          {plannedWeeks !== null &&
-            ` · ${t(isHost ? 'request.days' : 'request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
-        </Text>
-        <Text size="sm" c="dimmed" lineClamp={2}>
-          {named.map((code) => t(`terms:${code}`)).join(' · ')}
-        </Text>
-      </Stack>
-    </Paper>
+          {plannedWeeks !== null && (
+            <div>{`${t(isHost ? 'request.days' : 'request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}</div>
+          )}
+        </>
+      }
+      status={
+        <>
+          {isUnsent || (request.provisional && state !== 'confirmed') ? (
+            <StatusBadge tone={isUnsent ? 'waiting' : 'neutral'}>{t(isUnsent ? 'letters.unsent' : 'provisional')}</StatusBadge>
+          ) : due === null ? (
+            <StatusBadge tone={unsettled === undefined ? 'success' : 'waiting'}>{t(unsettled ?? 'promised')}</StatusBadge>
+          ) : (
+            <StatusBadge tone="action">{t('due', { when: format.time(due) })}</StatusBadge>
+          )}
+          {request.changes != null && <StatusBadge tone="info">{t('amended')}</StatusBadge>}
+        </>
+      }
+    >
+      <Text inherit lineClamp={3}>
+        {named.map((code) => t(`terms:${code}`)).join(' · ')}
+      </Text>
+    </WorkRow>
   );
 }
 
@@ -99,26 +99,22 @@ function Arriving() {
       <Title order={2} id="arriving" mb="xs">
         {t('arriving', { count: expected.length })}
       </Title>
-      {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
-        <Paper
-          key={keyOf({ supportRequestId, partnerId })}
-          component={Link}
-          href={addressOf(supportRequestId, partnerId)}
-          withBorder
-          p="sm"
-          mb="xs"
-          display="block"
-          c="inherit"
-          td="none"
-        >
-          <Text fw={600}>{format.zoned(at, arrivalHour?.timeZone)}</Text>
-          <Text size="sm">
-            {country !== null && `${format.country(country)} · `}
-            {t(`terms:age.${ageBand}`)}
-            {caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
-          </Text>
-        </Paper>
-      ))}
+      <WorkList>
+        {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
+          <WorkRow
+            key={keyOf({ supportRequestId, partnerId })}
+            href={addressOf(supportRequestId, partnerId)}
+            title={format.zoned(at, arrivalHour?.timeZone)}
+            details={
+              <>
+                {country !== null && `${format.country(country)} · `}
+                {t(`terms:age.${ageBand}`)}
+                {caseRef !== undefined && ` · ${t('case', { reference: caseNumberOf(caseRef) })}`}
+              </>
+            }
+          />
+        ))}
+      </WorkList>
       {unread}
     </section>
   );
@@ -126,7 +122,7 @@ function Arriving() {
 
 /** What this organisation is asked for, what waits for its answer first. */
 function Requests({ notice }: { readonly notice?: string }) {
-  const { t } = useTranslation('partner');
+  const { t } = useTranslation(['partner', 'app']);
   const [open, setOpen] = useState(true);
   const letters = useLetters();
   const requests = api.useInfiniteQuery(
@@ -155,16 +151,18 @@ function Requests({ notice }: { readonly notice?: string }) {
       />
       <Loaded query={requests}>
         {({ pages }) => (
-          <LongList
-            label={t('menu.requests')}
-            items={pages.flatMap((page) => page.items)}
-            keyOf={keyOf}
-            rowHeight={104}
-            more={requests}
-            empty={t('requests.empty')}
-          >
-            {(request) => <Row request={request} isUnsent={letters.of('confirmation', confirmationIdOf(request)) !== undefined} />}
-          </LongList>
+          <WorkList headings={[t('request.number'), t('app:list.status'), t('request.services')]}>
+            <LongList
+              label={t('menu.requests')}
+              items={pages.flatMap((page) => page.items)}
+              keyOf={keyOf}
+              rowHeight={68}
+              more={requests}
+              empty={t('requests.empty')}
+            >
+              {(request) => <Row request={request} isUnsent={letters.of('confirmation', confirmationIdOf(request)) !== undefined} />}
+            </LongList>
+          </WorkList>
         )}
       </Loaded>
     </Page>
@@ -183,7 +181,15 @@ function OfCase({ caseRef }: { readonly caseRef: string }) {
   if (first !== undefined && !isLiaison) return <Redirect to={`/requests/${first.supportRequestId}`} replace />;
   return (
     <Page title={t('case', { reference })}>
-      <Loaded query={found}>{({ items }) => items.map((request) => <Row key={keyOf(request)} request={request} />)}</Loaded>
+      <Loaded query={found}>
+        {({ items }) => (
+          <WorkList>
+            {items.map((request) => (
+              <Row key={keyOf(request)} request={request} />
+            ))}
+          </WorkList>
+        )}
+      </Loaded>
     </Page>
   );
 }

@@ -9,6 +9,8 @@ import { useMe } from '../../shared/app/person.js';
 import { Failed, Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
+import { useRemembered } from '../../shared/ui/remembered.js';
+import { WorkList } from '../../shared/ui/work-list.js';
 import { ReferenceLinks } from '../referral-mechanism/reference-links.js';
 import { QueueRow } from './queue-row.js';
 import { Found, SearchForm } from './search.js';
@@ -34,22 +36,24 @@ function HeldReturns() {
 }
 
 function ByDeadline({ state, names }: { readonly state: ReferralState | ''; readonly names: boolean }) {
-  const { t } = useTranslation('referral-queue');
+  const { t } = useTranslation(['referral-queue', 'app']);
   const query = { ...(state !== '' && { state }), ...(names && { names }) };
   const queue = api.useInfiniteQuery('get', '/api/referrals', { params: { query } }, BY_CURSOR);
   return (
     <Loaded query={queue}>
       {({ pages }) => (
-        <LongList
-          label={t('menu')}
-          items={pages.flatMap(({ items }) => items)}
-          keyOf={({ referralId }) => referralId}
-          rowHeight={66}
-          more={queue}
-          empty={t('empty')}
-        >
-          {(item) => <QueueRow item={item} />}
-        </LongList>
+        <WorkList headings={[t('referral'), t('app:list.status'), t('app:list.next')]}>
+          <LongList
+            label={t('menu')}
+            items={pages.flatMap(({ items }) => items)}
+            keyOf={({ referralId }) => referralId}
+            rowHeight={50}
+            more={queue}
+            empty={t('empty')}
+          >
+            {(item) => <QueueRow item={item} />}
+          </LongList>
+        </WorkList>
       )}
     </Loaded>
   );
@@ -57,12 +61,12 @@ function ByDeadline({ state, names }: { readonly state: ReferralState | ''; read
 
 /** The referrals that the user may open, earliest deadline first. */
 export function Screen() {
-  const { t } = useTranslation(['referral-queue', 'referral', 'record-form']);
+  const { t } = useTranslation(['referral-queue', 'referral', 'app']);
   const { roles, userId } = useMe();
   const [isMonitor, isIdentifier] = [roles.includes('monitor'), roles.includes('identifier')];
-  const [state, setState] = useState<ReferralState | ''>('');
+  const [state, setState] = useRemembered<ReferralState | ''>('referral status', '');
   // Each name shown is a logged access, and an identifier's queue is long.
-  const [names, setNames] = useState(!isMonitor && !isIdentifier);
+  const [names, setNames] = useRemembered('referral names', !isMonitor && !isIdentifier);
   const [sought, seek] = useState('');
   return (
     <Page title={t('menu')}>
@@ -70,7 +74,7 @@ export function Screen() {
       <Group align="flex-end">
         {!isMonitor && <SearchForm onSearch={seek} />}
         <NativeSelect
-          label={t('record-form:status')}
+          label={t('app:list.status')}
           value={state}
           data={[
             { value: '', label: t('open') },

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { WorkList } from '../../shared/ui/work-list.js';
 
 export type ListedReferral = components['schemas']['ListedReferralView'];
 
@@ -50,7 +51,7 @@ export function Found({ text, children }: { readonly text: string; readonly chil
           <Text role="status" mb="xs">
             {t('found', { count: items.length })}
           </Text>
-          {items.map(children)}
+          <WorkList>{items.map(children)}</WorkList>
         </div>
       )}
     </Loaded>

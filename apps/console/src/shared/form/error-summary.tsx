@@ -23,7 +23,8 @@ function FieldLink({ field, children }: { readonly field: Element; readonly chil
     >
       <b>
         <bdi>{labelOf(field)}</bdi>
-      </b>{' '}
+      </b>
+      {' – '}
       {children}
     </Anchor>
   );
