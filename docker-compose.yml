@@ -217,6 +217,7 @@ services:
       INTAKE_FILES_S3_KEY_FILE: ${INTAKE_FILES_S3_KEY_FILE:-}
       INTAKE_CLAMD: ${INTAKE_CLAMD:-}
       INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: ${INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE:-}
+      INTAKE_MONITOR_CONTACT: ${INTAKE_MONITOR_CONTACT:-}
       INTAKE_REFERRAL_FOLDER: ${INTAKE_REFERRAL_FOLDER:-} # mount the folder in docker-compose.override.yml
     volumes: ['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files'] # nobody else has the key of persons
 

@@ -26,6 +26,8 @@ export class IntakeConfig extends EvidenceFileConfig {
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_TRANSIT_TOKEN_FILE?: string;
   /** Whether an approval that rests on unverified third-party evidence needs a senior officer's second signature. */
   @IsIn(['true', 'false']) readonly INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: string = 'false';
+  /** How to reach the independent monitor, as printed in decision letters: name, telephone, e-mail address. */
+  @IsOptional() @IsString() @Length(3, 500) readonly INTAKE_MONITOR_CONTACT?: string;
   /** Folder with `installation.yaml`, which names the referral mechanisms in use. Without it, referrals are switched off. */
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_REFERRAL_FOLDER?: string;
 }

@@ -56,6 +56,11 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     await intake.given(),
   ];
   const indebted = await intake.given({ safeguards: safeguards({ open: ['SG-04'] }) });
+  const unlisted = await intake.given();
+  const { rows: withoutAccount } = await intake.outside.query(
+    'UPDATE support_confirmation SET by_liaison = true WHERE return_id = $1 RETURNING partner_id',
+    [unlisted.returnId],
+  );
   const counselling = await counselled(intake, indebted);
   const nameless = await addPerson(acts, ready);
   const [earlier, later] = [await intake.given(), await intake.given()];
@@ -156,6 +161,24 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     line('ask again', 'olga.officer', asked('reminder'), {}, null),
     line('end the request', 'olga.officer', asked('end'), {}, null),
     line('plan a journey', 'olga.officer', '/api/journeys', { legs: [LEG], returns: [ready.caseRef] }, null),
+    read('read the travel timeline', 'olga.officer', on(ready, '/travel')),
+    line(
+      'plan a journey with another receiver',
+      'olga.officer',
+      '/api/journeys',
+      { legs: [{ ...LEG, contact: { ...LEG.contact, reason: 'The partner has no car.' } }], returns: [unlisted.caseRef] },
+      null,
+    ),
+    line(
+      'telephone a partner',
+      'olga.officer',
+      on(unlisted, '/handover/calls'),
+      (said) => ({
+        ...{ journeyId: said['plan a journey with another receiver'].journeyId, version: 1, partnerId: withoutAccount[0].partner_id },
+        ...{ result: 'passed-on', spokeTo: 'Duty desk', receiver: 'accepted' },
+      }),
+      null,
+    ),
     line(
       'change it',
       'olga.officer',

@@ -99,7 +99,7 @@ class PartnerConsumer {
     return { findings: newest(this.neighbour.findings), support: newest(this.neighbour.support) };
   }
   @MessagePattern<string>(PartnerNameQuestion.type) named(): object {
-    return { name: 'Invented House', mayBeAsked: this.neighbour.mayBeAsked };
+    return { name: 'Invented House', phone: '+1 555 0142', mayBeAsked: this.neighbour.mayBeAsked };
   }
   /** Asked by notification alone, which is not there. */
   @MessagePattern<string>(LetterQuestion.type) letter(): never {

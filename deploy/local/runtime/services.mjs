@@ -42,6 +42,7 @@ const INVENTED_ORGANISATIONS = {
   operations: 'Operations',
 };
 
+const DEMONSTRATION_MONITOR = 'Independent monitor (demonstration), +1 555 0110, monitor@example.org';
 const DEMONSTRATION_MECHANISM = fileURLToPath(new URL('../../../dist/apps/intake/mechanisms/demonstration', import.meta.url));
 
 /** Usual ports on loopback. */
@@ -85,6 +86,7 @@ const OPERATORS_SETTINGS = {
   intake: [
     ...prefixed('INTAKE', 'PERSON_KEYS TRANSIT_URL TRANSIT_KEY TRANSIT_TOKEN_FILE FILES_S3_URL FILES_S3_REGION FILES_S3_KEY_FILE CLAMD'),
     'INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE',
+    'INTAKE_MONITOR_CONTACT',
     'INTAKE_REFERRAL_FOLDER',
   ],
   'country-risk': [
@@ -165,7 +167,7 @@ export function environmentOf(
         INTAKE_KEYS_DATABASE_URL: database('intake_keys_app'),
         INTAKE_PERSON_KEY_FILE: personKeyFile,
         INTAKE_FILES_FOLDER: filesFolder,
-        ...(demonstration ? { INTAKE_REFERRAL_FOLDER: DEMONSTRATION_MECHANISM } : {}),
+        ...(demonstration ? { INTAKE_REFERRAL_FOLDER: DEMONSTRATION_MECHANISM, INTAKE_MONITOR_CONTACT: DEMONSTRATION_MONITOR } : {}),
       };
     case 'country-risk':
       return {

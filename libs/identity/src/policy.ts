@@ -89,6 +89,8 @@ export const POLICY = {
   'return.retract': { who: { ...AUTHORITY, ...MONITOR, ...OUTSIDERS }, human: true },
   'return.hand-over-case': { who: SENIOR, during: allBut('not-handed-over', 'closed', 'withdrawn', 'refused'), human: true },
   'handover.read': { who: SUPPORTING },
+  'handover.answer-receiver': { who: SUPPORTING, during: beforeDeparture('not-before-departure'), human: true },
+  'handover.call': { who: AUTHORITY, human: true },
   'person.export': { who: { dpo: 'own', representative: 'invited' }, human: true, fresh: true },
   'identity.emergency': { who: { ...MONITOR, ...IDENTIFIER, ...SUPPORTING }, human: true, fresh: true },
   'identity.consented': { who: MONITOR },

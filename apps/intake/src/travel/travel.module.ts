@@ -20,6 +20,12 @@ import { JourneyService } from './journey/journey.service.js';
 import { LetterService } from './notified/letter.service.js';
 import { NotifiedController } from './notified/notified.controller.js';
 import { NotifiedService } from './notified/notified.service.js';
+import { ObjectionPeriodsService } from './notified/objection-periods.service.js';
+import { TravelProgressController } from './progress/travel-progress.controller.js';
+import { TravelProgressService } from './progress/travel-progress.service.js';
+import { PartnerAnswersService } from './reception/partner-answers.service.js';
+import { ReceptionController } from './reception/reception.controller.js';
+import { ReceptionService } from './reception/reception.service.js';
 import { RecheckController } from './recheck/recheck.controller.js';
 import { RecheckService } from './recheck/recheck.service.js';
 
@@ -33,7 +39,9 @@ import { RecheckService } from './recheck/recheck.service.js';
     HandoverController,
     JourneyController,
     NotifiedController,
+    ReceptionController,
     RecheckController,
+    TravelProgressController,
   ],
   providers: [
     AfterDepartureService,
@@ -48,7 +56,11 @@ import { RecheckService } from './recheck/recheck.service.js';
     JourneyService,
     LetterService,
     NotifiedService,
+    ObjectionPeriodsService,
+    PartnerAnswersService,
+    ReceptionService,
     RecheckService,
+    TravelProgressService,
   ],
   exports: [JourneyService],
 })

@@ -427,6 +427,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'monitor',
   },
+  'AL-61': {
+    trigger: 'a journey names another receiver, whom the lead partner has not accepted',
+    severity: 'warning',
+    audience: ['officer', 'partner-coordinator'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'senior-officer',
+  },
   'AL-64': {
     trigger: 'a presumed victim was disqualified from protection under national law',
     severity: 'high',

@@ -47,6 +47,8 @@ export const ACT_KINDS = {
   'plan-journey': { retractable: 'never' },
   'change-journey': { retractable: 'never' },
   'cancel-journey': { retractable: 'never' },
+  'call-partner': { retractable: 'never' },
+  'answer-receiver': { retractable: 'never' },
   'tie-family': { retractable: 'never' },
   'untie-family': { retractable: 'never' },
   'separate-family': { retractable: 'senior' },

@@ -3,6 +3,7 @@ import type { ReturnState } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
+import { windowEnd } from '../time/window-end.js';
 import { isBeforeDeparture } from './alert-conditions.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import { firstVisitDue } from './due.js';
@@ -12,9 +13,13 @@ const dayAfter = (day: string): number => startOf(day).getTime() + DAY_MS;
 
 function ofPlan({ current }: CaseSnapshot): number[] {
   if (current?.window === undefined || current.window === null) return [];
-  const { earliest, latest } = current.window;
+  const { earliest } = current.window;
   const first = startOf(earliest).getTime();
-  const candidates = [first - PLANNED_DATE_WARNING_DAYS * DAY_MS, first - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS, dayAfter(latest)];
+  const candidates = [
+    first - PLANNED_DATE_WARNING_DAYS * DAY_MS,
+    first - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS,
+    windowEnd(current.window).getTime(),
+  ];
   for (const end of Object.values(current.evidenceEnds)) {
     if (end !== null) candidates.push(dayAfter(end) - (EVIDENCE_WARNING_DAYS + 1) * DAY_MS, dayAfter(end));
   }

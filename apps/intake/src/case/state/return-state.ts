@@ -123,3 +123,10 @@ export function deriveState(standing: CaseSnapshot, at: Date): DerivedState {
     attention,
   };
 }
+
+/** For showing a case. After a cleared departure, its guards are judged at that moment: support and evidence expire later as planned. */
+export function asAtDeparture(standing: CaseSnapshot, derived: DerivedState): DerivedState {
+  if (standing.departure?.outside !== false) return derived;
+  const judged = clearance(standing, standing.departure.departedAt);
+  return { ...derived, clearance: judged, openSafeguards: judged.open };
+}

@@ -25,7 +25,7 @@ import { filledFacts, keptFacts } from '../../registration/referral-fill/filled.
 import { loadProgress } from '../tasks/task-files.service.js';
 import { openView } from './open-safeguards-view.js';
 import { reviewView, supportView } from './other-services-view.js';
-import { deriveState } from '../../case/state/return-state.js';
+import { asAtDeparture, deriveState } from '../../case/state/return-state.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
@@ -87,7 +87,7 @@ export class ReturnViewService {
       const filesPapers = !isOwn && rolesFor('return.evidence').some((role) => roles.includes(role));
       const ownEvidence = filesPapers ? await evidenceOfOutsider(tx, caller, found.returnId, detail?.evidence ?? []) : [];
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
-        ...view(standing, derived, detail, texts, { roles, retractable }),
+        ...view(standing, asAtDeparture(standing, derived), detail, texts, { roles, retractable }),
         ...{ progress, turn, yourTurn, haltsForOthers, party, marks, ownEvidence },
         stops: stops.map((stop) => stopView(stop, texts)),
       });

@@ -86,6 +86,8 @@ const ENTRIES = `
     'x.suspended_at',
     `jsonb_build_object('causes', x.causes, 'changes', changes_after_approval(p))`,
   )} FROM approval_suspension x JOIN approval p USING (return_id, approval_id) WHERE x.return_id = $1
+      -- Evidence and confirmations expire after the journey. That suspends nothing for a person who left with clearance.
+      AND NOT EXISTS (SELECT FROM active_departure($1) d WHERE d.approval_id = x.approval_id AND d.recorded_at < x.suspended_at)
   UNION ALL ${answer(
     `md5('overdue:' || q.evidence_request_id)::uuid`,
     'request',

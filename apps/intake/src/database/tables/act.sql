@@ -25,7 +25,7 @@ CREATE POLICY act_no_partner ON act AS RESTRICTIVE FOR SELECT TO intake_acts
 CREATE POLICY act_of_partner ON act AS RESTRICTIVE FOR INSERT TO intake_acts
   WITH CHECK (
     (SELECT coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%')
-    OR kind IN ('stop', 'open-in-emergency')
+    OR kind IN ('stop', 'open-in-emergency', 'answer-receiver')
     AND retracts IS NULL
   );
 

@@ -85,6 +85,8 @@ export interface DepartureRecord {
   readonly journeyChangedAt: Date | null;
   /** When it was last stated who meets them. */
   readonly contactsStatedAt: Date | null;
+  /** The journey names another receiver, and the lead partner has not accepted them. */
+  readonly isReceiverUnaccepted: boolean;
   /** When it is to leave. */
   readonly departsAt: Date | null;
   /** When it arrives, and every hour of arrival that was ever planned for this return. */
@@ -305,6 +307,7 @@ export function departureObstacles(
     ],
     receptionAndStops: () => [
       ...caseObstacle('met-by-another', record.contactsStatedAt !== null && isMetByAnotherSince(standing, record.contactsStatedAt)),
+      ...caseObstacle('receiver-not-accepted', record.isReceiverUnaccepted),
       ...caseObstacle('stop-at-risk', record.unplannedStops.some(isAtRisk)),
     ],
     departureTime: () => failing('case', timeObstacles(standing, departedAt, now)),

@@ -6,7 +6,10 @@ import type { FamilyElsewhere, LetGo } from './family.js';
 
 const KEPT = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
 
-export type StoredDepartureRecord = Omit<DepartureRecord, 'journeyChangedAt' | 'contactsStatedAt' | 'departsAt' | 'arrivesAt' | 'family'>;
+export type StoredDepartureRecord = Omit<
+  DepartureRecord,
+  'journeyChangedAt' | 'contactsStatedAt' | 'isReceiverUnaccepted' | 'departsAt' | 'arrivesAt' | 'family'
+>;
 
 /** What departure asks besides the standing of the case; retracted acts are left out. */
 export async function departureRecord(

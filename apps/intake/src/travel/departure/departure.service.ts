@@ -16,6 +16,7 @@ import { FreshnessService } from '../../decision/approval/freshness.service.js';
 import { journeyTooLong } from '../journey/journey-length.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { TakenJourney } from '../journey/journey.service.js';
+import { ReceptionService } from '../reception/reception.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import type { DerivedState } from '../../case/state/return-state.js';
@@ -78,6 +79,7 @@ export class DepartureService {
     private readonly related: RelatedCasesService,
     private readonly freshness: FreshnessService,
     private readonly journeys: JourneyService,
+    private readonly reception: ReceptionService,
   ) {}
 
   /** G-02 to G-14 with live answers. `already-departed`, `not-cleared` 409 with every obstacle, `standing-unknown` 503, `revision-changed` 412. */
@@ -249,10 +251,12 @@ export class DepartureService {
   private async recordAlone(tx: Tx, standing: CaseSnapshot, journey: TakenJourney | undefined): Promise<DepartureRecord> {
     const departsAt = journey === undefined ? null : new Date(journey.departsAt);
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
+    const receiver = journey?.hasOtherReceiver === true ? await this.reception.stateOf(tx, standing.returnId, journey.journeyId) : null;
     return {
       ...(await this.ownRecordOf(tx, standing)),
       journeyChangedAt: journey?.recordedAt ?? null,
       contactsStatedAt: journey?.contactsStatedAt ?? null,
+      isReceiverUnaccepted: receiver !== null && receiver !== 'accepted',
       departsAt,
       arrivesAt,
       family: [],

@@ -1,6 +1,8 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import { JourneyAnswerDto } from '../journey/journey.controller.js';
+import { RECEIVER_STATES } from '../reception/receivers.js';
+import type { ReceiverState } from '../reception/receivers.js';
 import type { Handover } from './handover.service.js';
 
 const RECORD = { type: 'object', additionalProperties: true } as const;
@@ -17,6 +19,11 @@ class DiversionView {
   @ApiProperty({ format: 'date-time' }) scheduledArrivalAt!: string;
 }
 
+class OtherReceiverView {
+  @ApiProperty({ format: 'uuid' }) journeyId!: string;
+  @ApiProperty({ enum: RECEIVER_STATES }) state!: ReceiverState;
+}
+
 export class HandoverView implements Handover {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   /** Opaque; another one when somebody, their name or the history is no longer part of it, or newly so. */
@@ -28,6 +35,8 @@ export class HandoverView implements Handover {
   @ApiProperty({ ...RECORD, nullable: true }) history!: Handover['history'];
   @ApiProperty({ enum: SERVICE_CODES, enumName: 'ServiceCode', isArray: true }) services!: readonly string[];
   @ApiProperty({ type: [JourneyAnswerDto] }) journeys!: readonly JourneyAnswerDto[];
+  /** Journeys with a contact that has a `reason`, and your answer about it. */
+  @ApiProperty({ type: [OtherReceiverView] }) otherReceivers!: readonly OtherReceiverView[];
   /** Where and when the person arrives in place of what the journey says. */
   @ApiProperty({ type: DiversionView, nullable: true }) diversion!: DiversionView | null;
 }

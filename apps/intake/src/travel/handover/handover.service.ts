@@ -14,6 +14,8 @@ import { IdentityVault } from '../../vault/identity-vault/identity-vault.service
 import type { Contact, Identity, PersonName } from '../../vault/identity-vault/sealed-values.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
+import type { ReceiverState } from '../reception/receivers.js';
+import { ReceptionService } from '../reception/reception.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { handoverRefusals } from './handover-refusals.js';
 import { handedDeparture, handedDiversion, handoverFile } from './handover.queries.js';
@@ -28,6 +30,11 @@ export interface HandedPerson {
   readonly contact: Contact | null;
 }
 
+export interface OtherReceiver {
+  readonly journeyId: string;
+  readonly state: ReceiverState;
+}
+
 /** Name, contact, arrival and what was confirmed; no papers, no proceedings, no history (docs/concepts/support.md). */
 export interface Handover {
   readonly caseRef: string;
@@ -38,6 +45,7 @@ export interface Handover {
   readonly history: Facts | null;
   readonly services: readonly string[];
   readonly journeys: readonly ToldJourney[];
+  readonly otherReceivers: readonly OtherReceiver[];
   readonly diversion: { readonly place: string | null; readonly scheduledArrivalAt: string } | null;
 }
 
@@ -46,6 +54,7 @@ interface Handed {
   readonly file: HandoverFile;
   readonly extent: string;
   readonly journeys: () => Promise<ToldJourney[]>;
+  readonly otherReceivers: readonly OtherReceiver[];
   readonly returnId: string;
   /** When she left outside clearance: nobody is to wait for a journey that she cannot be on. */
   readonly removedAt: Date | null;
@@ -72,6 +81,7 @@ export class HandoverService {
     private readonly transactions: Transactions,
     private readonly cases: CaseActService,
     private readonly journeys: JourneyService,
+    private readonly reception: ReceptionService,
     private readonly vault: IdentityVault,
     private readonly clock: Clock,
   ) {}
@@ -92,6 +102,7 @@ export class HandoverService {
       journeys: (await journeys())
         .filter((journey) => removedAt === null || isLeftOn(journey, removedAt))
         .map((journey) => ({ ...journey, returns: [caseRef] })),
+      otherReceivers: outcome.otherReceivers,
       diversion: await this.openDiversion(outcome),
     };
   }
@@ -137,7 +148,7 @@ export class HandoverService {
     { persons, historyConsented }: HandoverFile,
     returnId: string,
     departure: HandedDeparture | null,
-  ): Promise<Pick<Handed, 'extent' | 'journeys' | 'diversion'>> {
+  ): Promise<Pick<Handed, 'extent' | 'journeys' | 'otherReceivers' | 'diversion'>> {
     const { versions, open } = await this.journeys.serving(tx, returnId, departure?.journeyId);
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     // Sealed anew with every correction.
@@ -145,7 +156,12 @@ export class HandoverService {
     const extent = createHash('sha256')
       .update(JSON.stringify([parts, historyConsented, versions, departure?.departureId, diversion?.actId]))
       .digest('hex');
-    return { extent, journeys: open, diversion };
+    const otherReceivers: OtherReceiver[] = [];
+    for (const [journeyId] of versions) {
+      const state = await this.reception.stateOf(tx, returnId, journeyId);
+      if (state !== null) otherReceivers.push({ journeyId, state });
+    }
+    return { extent, journeys: open, otherReceivers, diversion };
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {

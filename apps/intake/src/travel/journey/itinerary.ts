@@ -7,6 +7,8 @@ export interface LegContact {
   readonly name: string;
   readonly organisation: string;
   readonly phone: string;
+  /** Why this contact receives the person instead of the confirming partner. */
+  readonly reason?: string;
 }
 
 export interface Leg {
@@ -26,7 +28,7 @@ export interface Leg {
 
 /** A leg as it is told to whoever need not call anybody: the organisation that waits there, and neither name nor number. */
 export interface ToldLeg extends Omit<Leg, 'contact'> {
-  readonly contact: { readonly organisation: string; readonly name: string | null; readonly phone: string | null };
+  readonly contact: Omit<LegContact, 'name' | 'phone'> & { readonly name: string | null; readonly phone: string | null };
 }
 
 export const withoutReceiver = ({ contact: { organisation }, ...leg }: ToldLeg): ToldLeg => ({
@@ -45,6 +47,14 @@ const isSame = (one: ToldLeg['contact'], other: ToldLeg['contact']): boolean =>
 /** Whether somebody receives them in the country of destination whom the former legs did not name. */
 export const namesAnotherReceiver = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>
   legs.some(({ toCountry, contact }) => toCountry === legs.at(-1)?.toCountry && !former.some((leg) => isSame(leg.contact, contact)));
+
+/** The contacts that the lead partner is asked to accept. */
+export const otherReceivers = (legs: readonly StoredLeg[]): ToldLeg['contact'][] =>
+  legs.flatMap(({ contact }) => (contact?.reason == null ? [] : [contact]));
+
+/** Whether an acceptance of the former legs' other receivers covers all of these. */
+export const keepsOtherReceivers = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>
+  otherReceivers(legs).every((contact) => otherReceivers(former).some((before) => isSame(before, contact)));
 
 export interface ItineraryProblem {
   readonly pointer: string;

@@ -16,14 +16,18 @@ import type { CaseVault } from '../../vault/identity-vault/identity-vault.servic
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
-import { itineraryHours, itineraryProblems, namesAnotherReceiver } from './itinerary.js';
+import { ReceptionService } from '../reception/reception.service.js';
+import type { Reception } from '../reception/receivers.js';
+import { itineraryHours, itineraryProblems, keepsOtherReceivers, namesAnotherReceiver, otherReceivers } from './itinerary.js';
 import type { ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
+import { journeyWarnings } from './journey-warnings.js';
+import type { JourneyWarning } from './journey-warnings.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { findJourney, insertJourneyVersion, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
-import { lastDayOf, routeOf, stopsOf } from './route.js';
+import { routeOf, stopsOf } from './route.js';
 import type { Route } from './route.js';
 import { JourneyNoticeService } from './journey-notice.service.js';
 import { hoursOf, JourneyService, placeOf, planOf } from './journey.service.js';
@@ -43,6 +47,10 @@ interface Planned {
   readonly confirmsContacts?: boolean | undefined;
 }
 
+export interface Booking extends JourneyHours {
+  readonly warnings: readonly JourneyWarning[];
+}
+
 const KEY_BYTES = 32;
 
 /** Plans, changes and cancels journeys: each time a new version, under the lock of every return that it concerns. */
@@ -55,22 +63,24 @@ export class JourneyPlanningService {
     private readonly acts: ActService,
     private readonly journeys: JourneyService,
     private readonly notices: JourneyNoticeService,
+    private readonly reception: ReceptionService,
     private readonly outbox: Outbox,
     private readonly vault: IdentityVault,
     private readonly clock: Clock,
   ) {}
 
-  plan(caller: Caller, dto: JourneyDto): Promise<JourneyHours> {
+  async plan(caller: Caller, dto: JourneyDto): Promise<Booking> {
     const planned = { kind: 'plan-journey', before: undefined, legs: dto.legs, returns: dto.returns, reason: undefined } as const;
+    const receptions = await this.reception.ofCases(caller, () => Promise.resolve(dto.returns));
     return this.cases.withKeys(
       caller,
       () => Promise.resolve(concernedBy(dto.returns)),
-      () => this.transactions.answer(caller, (tx) => this.write(tx, caller, newId(), planned)),
+      () => this.transactions.answer(caller, (tx) => this.write(tx, caller, newId(), planned, receptions)),
     );
   }
 
   /** `version-changed` 412, `outside-window` and `way-not-reviewed` 409 (revise first), `unfit-to-travel` 409, impossible legs 422. */
-  change(caller: Caller, journeyId: string, version: number, dto: JourneyChangeDto): Promise<JourneyHours> {
+  change(caller: Caller, journeyId: string, version: number, dto: JourneyChangeDto): Promise<Booking> {
     return this.rewrite(caller, journeyId, version, dto.returns, async (before) => {
       const { legs = await this.journeys.legsOf(before), returns = before.returns, reason, confirmsContacts } = dto;
       const areFewer = returns.length < before.returns.length && returns.every((caseRef) => before.returns.includes(caseRef));
@@ -78,7 +88,7 @@ export class JourneyPlanningService {
     });
   }
 
-  cancel(caller: Caller, journeyId: string, version: number, dto: JourneyCancellationDto): Promise<JourneyHours> {
+  cancel(caller: Caller, journeyId: string, version: number, dto: JourneyCancellationDto): Promise<Booking> {
     return this.rewrite(caller, journeyId, version, [], async (before) => {
       const { returns } = before;
       return {
@@ -92,19 +102,20 @@ export class JourneyPlanningService {
     });
   }
 
-  private rewrite(
+  private async rewrite(
     caller: Caller,
     journeyId: string,
     version: number,
     returns: readonly string[] | undefined,
     planned: (before: StoredJourney) => Promise<Planned>,
-  ): Promise<JourneyHours> {
+  ): Promise<Booking> {
+    const receptions = await this.reception.ofCases(caller, async (tx) => returns ?? (await findJourney(tx, journeyId))?.returns ?? []);
     return this.cases.withKeys(
       caller,
       async (tx) => concernedBy(returns, await this.own(tx, caller, journeyId, version)),
       () =>
         this.transactions.answer(caller, async (tx) =>
-          this.write(tx, caller, journeyId, await planned(await this.own(tx, caller, journeyId, version))),
+          this.write(tx, caller, journeyId, await planned(await this.own(tx, caller, journeyId, version)), receptions),
         ),
     );
   }
@@ -120,7 +131,13 @@ export class JourneyPlanningService {
     return journey;
   }
 
-  private async write(tx: Tx, caller: Caller, journeyId: string, planned: Planned): Promise<JourneyHours> {
+  private async write(
+    tx: Tx,
+    caller: Caller,
+    journeyId: string,
+    planned: Planned,
+    receptions: ReadonlyMap<string, Reception>,
+  ): Promise<Booking> {
     const { kind, before, legs, noShow } = planned;
     const hours = this.plannedHours(planned, this.clock.now());
     const standings = new Map<string, CaseSnapshot>();
@@ -133,11 +150,12 @@ export class JourneyPlanningService {
     const route = kind === 'cancel-journey' ? (before?.route ?? null) : routeOf(legs);
     // Nobody is kept on a journey because another could not be booked on it today: that is judged again when the other leaves.
     const judged = planned.onlyTakesOff === true ? served.filter(({ departure }) => departure !== null) : served;
-    if (kind !== 'cancel-journey') await this.refuseFor(tx, route && { ...route, lastDay: lastDayOf(route, hours.departsAt) }, judged, now);
+    if (kind !== 'cancel-journey') await this.refuseFor(tx, route, judged, now);
     const version = (before?.version ?? 0) + 1;
     const row = { journeyId, version, organisation: caller.organisation, ...hours, cancelled: kind === 'cancel-journey' && !goesOn };
     const vaults = await this.vault.vaultsOf([...standings.values()].map(({ returnId }) => returnId));
     const [key, place] = [randomBytes(KEY_BYTES), placeOf({ journeyId, version })];
+    const former = this.formerLegs(before, vaults);
     await insertJourneyVersion(tx, {
       ...row,
       route,
@@ -145,7 +163,8 @@ export class JourneyPlanningService {
       recordedBy: caller.userId,
       recordedAt: now,
       unchangedSince: goesOn ? (before?.recordedAt ?? null) : null,
-      contactsSince: this.contactsSince(planned, vaults),
+      contactsSince: contactsSince(planned, former),
+      otherReceiverSince: otherReceiverSince(planned, former, version),
       sealed: this.vault.sealRow(key, place, legs),
       returns: served.map(({ returnId }) => {
         const sealedKey = vaults.get(returnId)?.seal(place, { key: key.toString('base64') });
@@ -166,6 +185,7 @@ export class JourneyPlanningService {
       });
     }
     await this.notices.askWhoWaits(tx, affected, { journeyId, legs }, now);
+    if (otherReceivers([...legs, ...(former ?? [])]).length > 0) await this.reception.alertWhileUnaccepted(tx, affected, journeyId, now);
     if (before === undefined) await this.notices.tellOfSecond(tx, served, row, now);
     else {
       await this.notices.tellOfChange(tx, affected, before, { ...row, returns }, now);
@@ -173,15 +193,15 @@ export class JourneyPlanningService {
     }
     // Its end is watched from now on, or no more (AL-17).
     await this.rederive(tx, [...standings.values()], before, now);
-    return hoursOf({ ...row, returns });
+    const booked = kind === 'cancel-journey' ? [] : served;
+    const warnings = booked.flatMap((standing) => journeyWarnings(standing, receptions.get(standing.caseRef), { legs, ...hours }));
+    return { ...hoursOf({ ...row, returns }), warnings };
   }
 
-  /** Contacts are sent along with every change, looked at or not. They are stated now (null) by naming another, or by confirming them. */
-  private contactsSince({ before, legs, confirmsContacts }: Planned, vaults: ReadonlyMap<string, CaseVault>): Date | null {
-    if (before === undefined || confirmsContacts === true) return null;
-    const vault = before.key && vaults.get(before.key.returnId);
-    const former = vault && unlessLost(() => this.journeys.legsIn(vault, before));
-    return former != null && namesAnotherReceiver(legs, former) ? null : before.contactsStatedAt;
+  /** undefined for a new journey, and where they cannot be decrypted. */
+  private formerLegs(before: StoredJourney | undefined, vaults: ReadonlyMap<string, CaseVault>): readonly ToldLeg[] | undefined {
+    const vault = before?.key && vaults.get(before.key.returnId);
+    return before === undefined || vault == null ? undefined : unlessLost(() => this.journeys.legsIn(vault, before));
   }
 
   private async rederive(tx: Tx, standings: readonly CaseSnapshot[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {
@@ -216,6 +236,18 @@ export class JourneyPlanningService {
     const { slug, status, detail } = REFUSALS[first.refusal];
     throw new Problem(slug, status, detail, { returns: refused });
   }
+}
+
+/** Contacts are sent along with every change, looked at or not. They are stated now (null) by naming another, or by confirming them. */
+function contactsSince({ before, legs, confirmsContacts }: Planned, former: readonly ToldLeg[] | undefined): Date | null {
+  if (before === undefined || confirmsContacts === true) return null;
+  return former !== undefined && namesAnotherReceiver(legs, former) ? null : before.contactsStatedAt;
+}
+
+/** A new flight keeps the lead partner's acceptance of another receiver. A new receiver does not. */
+function otherReceiverSince({ before, legs }: Planned, former: readonly ToldLeg[] | undefined, version: number): number | null {
+  if (otherReceivers(legs).length === 0) return null;
+  return keepsOtherReceivers(legs, former ?? []) ? (before?.otherReceiverSince ?? version) : version;
 }
 
 /** Everybody whom a journey serves, and who was taken off it, in one order so that two changes wait for each other. */

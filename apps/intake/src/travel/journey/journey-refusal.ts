@@ -27,7 +27,7 @@ export const REFUSALS = {
   'outside-window': {
     slug: 'outside-window',
     status: 409,
-    detail: 'The journey falls outside the travel window, by local dates or by its departure in UTC. Revise the window first.',
+    detail: 'The local dates of the journey fall outside the travel window. Revise the window first.',
   },
   'way-not-reviewed': {
     slug: 'way-not-reviewed',

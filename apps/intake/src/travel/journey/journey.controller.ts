@@ -5,6 +5,9 @@ import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
+import { ObjectionPeriodsView } from '../notified/objection-periods.dto.js';
+import { ObjectionPeriodsService } from '../notified/objection-periods.service.js';
+import { JOURNEY_WARNINGS } from './journey-warnings.js';
 import { JourneyCancellationDto, JourneyChangeDto, JourneyDto, LegView } from './journey.dto.js';
 import { JourneyPlanningService } from './journey-planning.service.js';
 import { JourneyService } from './journey.service.js';
@@ -19,6 +22,18 @@ export class JourneyHoursDto {
   @ApiProperty({ type: [String] }) returns!: readonly string[];
 }
 
+class JourneyWarningView {
+  @ApiProperty({ enum: JOURNEY_WARNINGS }) code!: (typeof JOURNEY_WARNINGS)[number];
+  @ApiProperty({ format: 'uuid' }) caseRef!: string;
+  @ApiProperty({ example: '#/legs/0/contact' }) pointer!: string;
+  @ApiProperty() detail!: string;
+}
+
+class BookingDto extends JourneyHoursDto {
+  /** The journey is saved despite these. */
+  @ApiProperty({ type: [JourneyWarningView] }) warnings!: readonly JourneyWarningView[];
+}
+
 export class JourneyAnswerDto extends JourneyHoursDto {
   @ApiProperty({ type: [LegView] }) legs!: readonly LegView[];
 }
@@ -31,16 +46,25 @@ export class JourneyController {
   constructor(
     private readonly journeys: JourneyService,
     private readonly planning: JourneyPlanningService,
+    private readonly periods: ObjectionPeriodsService,
   ) {}
 
   /** Plans a journey for one return or many, inside the travel window of each. */
   @Post()
   @Allows('return.journey')
   @Idempotent()
-  @ApiCreatedResponse({ type: JourneyHoursDto })
+  @ApiCreatedResponse({ type: BookingDto })
   @ApiProblems(...REFUSALS)
-  plan(@CurrentCaller() caller: Caller, @Body() dto: JourneyDto): Promise<JourneyHoursDto> {
+  plan(@CurrentCaller() caller: Caller, @Body() dto: JourneyDto): Promise<BookingDto> {
     return this.planning.plan(caller, dto);
+  }
+
+  /** The first days on which a person could leave who is notified of an approval today. */
+  @Get('earliest-departure')
+  @Allows('return.journey')
+  @ApiOkResponse({ type: ObjectionPeriodsView })
+  earliest(@CurrentCaller() caller: Caller): Promise<ObjectionPeriodsView> {
+    return this.periods.fromToday(caller);
   }
 
   /** Its legs, and to those who may have to call them, who receives the person and under which number; recorded with its purpose. */
@@ -60,14 +84,14 @@ export class JourneyController {
   @Patch(':journeyId')
   @Allows('return.journey')
   @Idempotent()
-  @ApiOkResponse({ type: JourneyHoursDto })
+  @ApiOkResponse({ type: BookingDto })
   @ApiProblems(...REFUSALS, 'version-changed', 'journey-cancelled')
   change(
     @CurrentCaller() caller: Caller,
     @Param('journeyId', UuidPipe) journeyId: string,
     @IfMatch() version: number,
     @Body() dto: JourneyChangeDto,
-  ): Promise<JourneyHoursDto> {
+  ): Promise<BookingDto> {
     return this.planning.change(caller, journeyId, version, dto);
   }
 

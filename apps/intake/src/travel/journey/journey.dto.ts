@@ -32,6 +32,16 @@ export class LegContactDto {
   @ApiProperty({ example: '+1 555 0100' })
   @Matches(/^\+?[0-9][0-9 ()/-]{4,30}$/)
   phone!: string;
+
+  @ApiPropertyOptional({
+    maxLength: 400,
+    description:
+      'Why this contact receives the person instead of the confirming partner. The lead partner reads it, and must accept the contact before departure.',
+  })
+  @IsOptional()
+  @IsString()
+  @Length(3, 400)
+  reason?: string;
 }
 
 export class LegDto {
@@ -97,6 +107,8 @@ export class ReceiverView {
   /** null for whoever need not call anybody, and wherever no purpose was asked for. */
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
   @ApiProperty({ type: String, nullable: true }) phone!: string | null;
+  /** Why this contact receives the person instead of the confirming partner. Shown with the name and number. */
+  @ApiPropertyOptional() reason?: string;
 }
 
 export class LegView extends OmitType(LegDto, ['contact'] as const) {

@@ -16,6 +16,8 @@ export interface StoredJourney {
   readonly recordedAt: Date;
   /** When it was last stated who meets them. */
   readonly contactsStatedAt: Date;
+  /** The version that first named its other receiver; null without one. */
+  readonly otherReceiverSince: number | null;
   /** null: planned before countries were asked. */
   readonly route: Route | null;
   /** Case references of the returns it serves, as far as the caller may see them. */
@@ -27,7 +29,7 @@ const journey = (served = ''): string => `
   SELECT j.journey_id AS "journeyId", j.version, j.organisation, j.sealed,
          (SELECT json_build_object('returnId', r.return_id, 'sealed', encode(r.sealed_key, 'base64')) FROM journey_return r
            WHERE r.journey_id = j.journey_id AND r.version = j.version ${served} LIMIT 1) AS key, j.departs_at AS "departsAt", j.arrives_at AS "arrivesAt", j.cancelled,
-         least(j.contacts_since, j.unchanged_since, j.recorded_at) AS "contactsStatedAt",
+         least(j.contacts_since, j.unchanged_since, j.recorded_at) AS "contactsStatedAt", j.other_receiver_since AS "otherReceiverSince",
          coalesce(j.unchanged_since, j.recorded_at) AS "recordedAt", CASE WHEN j.countries IS NOT NULL THEN
            json_build_object('countries', j.countries, 'region', j.region, 'firstDay', j.first_day, 'lastDay', j.last_day) END AS route,
          ARRAY(SELECT p.case_ref FROM journey_return r JOIN planned_return p ON p.return_id = r.return_id
@@ -92,14 +94,15 @@ export interface NewJourneyVersion {
   readonly recordedAt: Date;
   readonly unchangedSince: Date | null;
   readonly contactsSince: Date | null;
+  readonly otherReceiverSince: number | null;
   readonly returns: readonly { readonly returnId: string; readonly sealedKey: Buffer }[];
 }
 
 /** A change is a further version; two at once collide on `journey_once`. */
 export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): Promise<void> {
   await tx.query(
-    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since, stops, contacts_since)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)`,
+    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since, stops, contacts_since, other_receiver_since)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)`,
     [
       planned.journeyId,
       planned.version,
@@ -117,6 +120,7 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
       planned.unchangedSince,
       planned.stops,
       planned.contactsSince,
+      planned.otherReceiverSince,
     ],
   );
   await tx.query(

@@ -93,15 +93,6 @@ test('outside the window of one of them it is refused: revise first', async () =
   });
 });
 
-test('an evening flight that leaves when the window has ended in UTC is refused when it is planned, not at the gate', async () => {
-  const day = dayFromNow(21);
-  const [ending, longer] = [await intake.given({ window: [day, day] }), await intake.given({ window: [day, dayFromNow(22)] })];
-  const zones = { departsZone: 'America/Bogota', arrivesZone: 'America/Bogota' };
-  const evening = [{ ...legs()[1], fromCountry: 'AT', ...zones, departsLocal: `${day}T20:00`, arrivesLocal: `${day}T22:00` }];
-  expect((await plan([ending], { legs: evening })).body).toMatchObject({ type: '/problems/outside-window' });
-  expect((await plan([longer], { legs: evening })).status).toBe(201);
-});
-
 test('to or through a country at which nobody looked it is refused, when it is planned and when it is changed', async () => {
   const file = await intake.given();
   const [toIstanbul, toLagos] = legs() as [object, object];

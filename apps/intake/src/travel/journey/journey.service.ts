@@ -35,6 +35,7 @@ export interface TakenJourney extends JourneyHours {
   /** When it was last planned or changed. */
   readonly recordedAt: Date;
   readonly contactsStatedAt: Date;
+  readonly hasOtherReceiver: boolean;
 }
 
 /** Where the legs of one version, and their key, are sealed. */
@@ -72,6 +73,7 @@ export class JourneyService {
       route: journey.route,
       recordedAt: journey.recordedAt,
       contactsStatedAt: journey.contactsStatedAt,
+      hasOtherReceiver: journey.otherReceiverSince !== null,
     }));
   }
 

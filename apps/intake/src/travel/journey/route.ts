@@ -1,4 +1,4 @@
-import { countryOfRegion, dayOf } from '@safeguard/contracts';
+import { countryOfRegion } from '@safeguard/contracts';
 import type { ToldLeg } from './itinerary.js';
 
 /** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */
@@ -65,10 +65,4 @@ export function routeRefusals(route: Route | null, plan: ReviewedPlan): RouteRef
     ...(route !== null && isReviewedWay(route, plan) ? [] : (['way-not-reviewed'] as const)),
     ...(route !== null && isInsideWindow(route, plan) ? [] : (['outside-window'] as const)),
   ];
-}
-
-/** Approval, review and cover end with the window's last day in UTC: west of Greenwich an evening flight needs the day after too. */
-export function lastDayOf({ lastDay }: Route, departsAt: Date): string {
-  const leavesOn = dayOf(departsAt);
-  return leavesOn > lastDay ? leavesOn : lastDay;
 }

@@ -1,17 +1,11 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { ReceivingPartnerView } from '../reception/reception.dto.js';
 import { NOTIFIED_PARTIES } from './notified.dto.js';
 import type { NotifiedParty } from './notified.dto.js';
 
 export const TOLD_OUTCOMES = ['approved', 'suspended', 'refused'] as const;
-
-export class ReceivingPartnerView {
-  @ApiProperty({ format: 'uuid' }) partnerId!: string;
-  @ApiProperty() organisation!: string;
-  /** As the directory of partners has it; null while nobody answers there. */
-  @ApiProperty({ type: String, nullable: true }) name!: string | null;
-}
 
 /** Whole working days of the authority after the day on which the last of those was told who have to be. */
 export class TimeToObjectView {
@@ -39,4 +33,8 @@ export class DecisionLetterView {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true, enumName: 'ServiceCode' }) services!: readonly ServiceCode[];
   /** The partner that leads the support at the destination. */
   @ApiProperty({ type: ReceivingPartnerView, nullable: true }) receivedBy!: ReceivingPartnerView | null;
+  /** The partner that confirmed reception. The journey letter always names it. */
+  @ApiProperty({ type: ReceivingPartnerView, nullable: true }) reception!: ReceivingPartnerView | null;
+  /** How to reach the independent monitor; null if the installation has not set it. Leave it out of the journey letter. */
+  @ApiProperty({ type: String, nullable: true }) monitorContact!: string | null;
 }

@@ -1,7 +1,7 @@
-import { dayOf } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
 import { agesOf } from '../../state/case-snapshot.js';
 import type { CaseSnapshot } from '../../state/case-snapshot.js';
+import { windowEnd } from '../../time/window-end.js';
 
 /** What is confirmed, and what is not, of what the current revision requires. */
 export interface SupportCover {
@@ -66,7 +66,7 @@ export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
   }
   const declined = declinedAfterCounselling(standing);
   const uncovered = (required ?? []).filter((service) => !confirmed.has(service) && !declined.includes(service)).sort();
-  const confirmable = window !== null && window.latest >= dayOf(at);
+  const confirmable = window !== null && at < windowEnd(window);
   return {
     required,
     confirmed: [...confirmed].sort(),

@@ -51,9 +51,10 @@ BEGIN
   END IF;
   uncovered := ARRAY(SELECT x.code FROM unnest(required) x (code) WHERE NOT x.code = ANY (confirmed || declined) ORDER BY 1);
   -- Support must cover every day of the window. An unknown or past window is never covered.
+  -- Its dates are local, so it is past only when its last day has ended in the westernmost time zone.
   complete := required IS NOT NULL
   AND v.window_latest IS NOT NULL
-  AND v.window_latest >= (at AT TIME ZONE 'UTC')::date
+  AND v.window_latest >= (at AT TIME ZONE 'UTC' - interval '12 hours')::date
   AND cardinality(uncovered) = 0;
 END $$;
 REVOKE ALL ON FUNCTION support_cover FROM PUBLIC;

@@ -1,0 +1,104 @@
+import { Injectable } from '@nestjs/common';
+import type { Act, Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
+import { FieldProblems, Problem } from '@safeguard/platform';
+import { ActService } from '../../case/act/act.service.js';
+import type { ActDetails } from '../../case/act/act.service.js';
+import { CaseActService } from '../../case/act/case-act.service.js';
+import type { CaseAnswer } from '../../case/act/case-act.service.js';
+import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
+import { journeysOf } from '../journey/journey.queries.js';
+import type { StoredJourney } from '../journey/journey.queries.js';
+import { partnersToCall, receptionOf } from './receivers.js';
+import type { AboutJourneyDto, PartnerCallDto, ReceiverAnswerDto } from './reception.dto.js';
+import { ReceptionService } from './reception.service.js';
+
+type Recorded = { readonly actId: string } & CaseAnswer;
+
+interface Answering {
+  readonly caller: Caller;
+  readonly right: Act;
+  readonly confirmationId: string;
+  readonly details?: ActDetails;
+}
+
+const invalid = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
+
+async function journeyAsRead(tx: Tx, { returnId }: CaseSnapshot, { journeyId, version }: AboutJourneyDto): Promise<StoredJourney> {
+  const journey = (await journeysOf(tx, returnId)).find((each) => each.journeyId === journeyId.toLowerCase());
+  if (journey?.version !== version)
+    throw new Problem('version-changed', 412, 'The journey has changed since you read it. Reload it and try again.');
+  return journey;
+}
+
+/** Records what partners say about a booked journey: in their own console, or to an officer on the telephone. */
+@Injectable()
+export class PartnerAnswersService {
+  constructor(
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
+    private readonly reception: ReceptionService,
+  ) {}
+
+  /** `not-leading` 403, `version-changed` 412. */
+  answer(caller: Caller, caseRef: string, dto: ReceiverAnswerDto): Promise<Recorded> {
+    const right = 'handover.answer-receiver';
+    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
+      const lead = standing.confirmations.find((each) => each.lead && each.organisation === caller.organisation);
+      if (lead === undefined) throw new Problem('not-leading', 403, 'Only the lead partner can accept another receiver.');
+      const journey = await journeyAsRead(tx, standing, dto);
+      if (journey.otherReceiverSince === null)
+        throw invalid('#/journeyId', 'other-receiver', 'must be a journey that names another receiver');
+      const actId = await this.recordAnswer(tx, standing, journey, dto.answer, { caller, right, confirmationId: lead.confirmationId });
+      await this.reception.alertWhileUnaccepted(tx, [standing], journey.journeyId, now);
+      return { result: { actId } };
+    });
+  }
+
+  /** A partner without an account cannot read the handover, so an officer telephones. `version-changed` 412. */
+  call(caller: Caller, caseRef: string, dto: PartnerCallDto): Promise<Recorded> {
+    const right = 'handover.call';
+    const { result, spokeTo, receiver } = dto;
+    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
+      const toCall = partnersToCall(receptionOf(await this.reception.partners(tx, standing.caseRef)));
+      const partner = toCall.find(({ partnerId }) => partnerId === dto.partnerId.toLowerCase());
+      if (partner === undefined)
+        throw invalid('#/partnerId', 'partner-to-call', 'must be the lead or receiving partner, and have no account');
+      if (result === 'passed-on' && spokeTo == null) throw invalid('#/spokeTo', 'required', 'must say who took the call');
+      const journey = await journeyAsRead(tx, standing, dto);
+      if (receiver != null && (result !== 'passed-on' || !partner.lead || journey.otherReceiverSince === null))
+        throw invalid(
+          '#/receiver',
+          'other-receiver',
+          'is allowed only if you reached the lead partner and the journey names another receiver',
+        );
+      const { journeyId, version } = journey;
+      const { confirmationId } = partner;
+      const { actId } = await this.acts.record(tx, standing, {
+        kind: 'call-partner',
+        caller,
+        right,
+        details: { channel: 'phone' },
+        ...(spokeTo != null && { reasons: spokeTo }),
+        payload: { journeyId, version, confirmationId, result },
+      });
+      if (receiver != null && spokeTo != null) {
+        const details = { channel: 'phone', whose: 'partner-coordinator', onBehalfOf: spokeTo } as const;
+        await this.recordAnswer(tx, standing, journey, receiver, { caller, right, confirmationId, details });
+        await this.reception.alertWhileUnaccepted(tx, [standing], journeyId, now);
+      }
+      return { result: { actId } };
+    });
+  }
+
+  private async recordAnswer(
+    tx: Tx,
+    standing: CaseSnapshot,
+    { journeyId, version }: StoredJourney,
+    answer: ReceiverAnswerDto['answer'],
+    { confirmationId, ...act }: Answering,
+  ): Promise<string> {
+    const payload = { journeyId, version, confirmationId, answer };
+    return (await this.acts.record(tx, standing, { kind: 'answer-receiver', ...act, payload })).actId;
+  }
+}
