@@ -226,7 +226,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -6097,7 +6097,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["JourneyHoursDto"];
+                        "application/json": components["schemas"]["BookingDto"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/not-before-departure`, `/problems/invalid-fields` */
@@ -6111,6 +6111,49 @@ export interface paths {
                 };
             };
         };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/journeys/earliest-departure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ObjectionPeriodsView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6220,7 +6263,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["JourneyHoursDto"];
+                        "application/json": components["schemas"]["BookingDto"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/not-before-departure`, `/problems/invalid-fields`, `/problems/version-changed`, `/problems/journey-cancelled` */
@@ -14992,6 +15035,55 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/handover/calls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PartnerCallDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/version-changed`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/handover/extent": {
         parameters: {
             query?: never;
@@ -15031,6 +15123,55 @@ export interface paths {
         };
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/handover/receiver": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReceiverAnswerDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-leading`, `/problems/not-before-departure`, `/problems/version-changed`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
         delete?: never;
         options?: never;
         head?: never;
@@ -16462,6 +16603,51 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/bad-cursor` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/travel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["TravelProgressView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19580,7 +19766,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -19929,6 +20115,27 @@ export interface components {
             evidence?: string;
             /** @enum {string} */
             evidenceState?: "holds" | "stated" | "adverse" | "missing";
+        };
+        BookedReceiversView: {
+            /** Format: uuid */
+            journeyId: string;
+            version: number;
+            /** @enum {string|null} */
+            answer: "awaited" | "accepted" | "refused" | null;
+            unacceptedLegs: number[];
+            expiringEvidence: string[];
+        };
+        BookingDto: {
+            /** Format: uuid */
+            journeyId: string;
+            version: number;
+            /** Format: date-time */
+            departsAt: string;
+            /** Format: date-time */
+            arrivesAt: string;
+            cancelled: boolean;
+            returns: string[];
+            warnings: components["schemas"]["JourneyWarningView"][];
         };
         CalendarDto: {
             timeZone: string;
@@ -20664,6 +20871,8 @@ export interface components {
             timeToObject: components["schemas"]["TimeToObjectView"] | null;
             services: components["schemas"]["ServiceCode"][];
             receivedBy: components["schemas"]["ReceivingPartnerView"] | null;
+            reception: components["schemas"]["ReceivingPartnerView"] | null;
+            monitorContact: string | null;
         };
         DecisionObstacleView: {
             /** @example SG-03 */
@@ -21609,6 +21818,7 @@ export interface components {
             } | null;
             services: components["schemas"]["ServiceCode"][];
             journeys: components["schemas"]["JourneyAnswerDto"][];
+            otherReceivers: components["schemas"]["OtherReceiverView"][];
             diversion: components["schemas"]["DiversionView"] | null;
         };
         HeldCaseView: {
@@ -22113,6 +22323,15 @@ export interface components {
             cancelled: boolean;
             returns: string[];
         };
+        JourneyWarningView: {
+            /** @enum {string} */
+            code: "other-receiver" | "receiver-unchecked" | "evidence-expires";
+            /** Format: uuid */
+            caseRef: string;
+            /** @example #/legs/0/contact */
+            pointer: string;
+            detail: string;
+        };
         JusticeView: {
             legalAid: components["schemas"]["LegalAidView"] | null;
             advice: components["schemas"]["LegalAdviceView"][];
@@ -22156,6 +22375,8 @@ export interface components {
             organisation: string;
             /** @example +1 555 0100 */
             phone: string;
+            /** @description Why this contact receives the person instead of the confirming partner. The lead partner reads it, and must accept the contact before departure. */
+            reason?: string;
         };
         LegDto: {
             from: string;
@@ -22675,6 +22896,22 @@ export interface components {
             document?: string;
             grounds: string;
         };
+        ObjectionPeriodView: {
+            workingDays: number;
+            /** Format: date */
+            firstDay: string;
+        };
+        ObjectionPeriodsView: {
+            usual: components["schemas"]["ObjectionPeriodView"];
+            long: components["schemas"]["ObjectionPeriodView"];
+        };
+        ObjectionProgressView: {
+            /** Format: date */
+            lastDay: string | null;
+            /** Format: date-time */
+            endsAt: string | null;
+            stillToTell: ("person" | "representative" | "guardian")[];
+        };
         ObjectionView: {
             /** Format: uuid */
             objectionId: string;
@@ -22842,6 +23079,12 @@ export interface components {
                 [key: string]: unknown;
             } | null;
         };
+        OtherReceiverView: {
+            /** Format: uuid */
+            journeyId: string;
+            /** @enum {string} */
+            state: "awaited" | "accepted" | "refused";
+        };
         OwnConfirmationDto: {
             /** Format: uuid */
             confirmationId: string;
@@ -22985,6 +23228,18 @@ export interface components {
             /** @description null: suppressed */
             count: number | null;
         };
+        PartnerCallDto: {
+            /** Format: uuid */
+            journeyId: string;
+            version: number;
+            /** Format: uuid */
+            partnerId: string;
+            /** @enum {string} */
+            result: "passed-on" | "not-reached";
+            spokeTo?: string;
+            /** @enum {string} */
+            receiver?: "accepted" | "refused";
+        };
         PartnerChangeDto: {
             name?: string;
             /**
@@ -23091,6 +23346,14 @@ export interface components {
             nextCursor?: string;
         };
         PartnerNameQuestion: Record<string, never>;
+        PartnerToCallView: {
+            /** Format: uuid */
+            partnerId: string;
+            organisation: string;
+            name: string | null;
+            phone: string | null;
+            lead: boolean;
+        };
         PartnerViewDto: {
             name: string;
             /**
@@ -23614,16 +23877,25 @@ export interface components {
             /** @description The sender can be reached by API */
             hasAddress: boolean;
         };
+        ReceiverAnswerDto: {
+            /** Format: uuid */
+            journeyId: string;
+            version: number;
+            /** @enum {string} */
+            answer: "accepted" | "refused";
+        };
         ReceiverView: {
             organisation: string;
             name: string | null;
             phone: string | null;
+            reason?: string;
         };
         ReceivingPartnerView: {
             /** Format: uuid */
             partnerId: string;
             organisation: string;
             name: string | null;
+            phone: string | null;
         };
         RecheckDto: {
             /** Format: date-time */
@@ -25444,7 +25716,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-64" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info
@@ -25753,6 +26025,31 @@ export interface components {
             channel: "phone" | "paper" | "in-person";
             numberCalled?: string;
             document?: string;
+        };
+        TravelEventView: {
+            /** @enum {string} */
+            step: "decided" | "notified" | "booked" | "checked" | "departed" | "arrived" | "followed-up";
+            /** @example approve */
+            kind: string;
+            /** Format: date-time */
+            at: string;
+            whose: string | null;
+            organisation: string | null;
+            recordedBy: string | null;
+            partner: string | null;
+            reasons: string | null;
+            detail: {
+                [key: string]: unknown;
+            };
+        };
+        TravelProgressView: {
+            events: components["schemas"]["TravelEventView"][];
+            objection: components["schemas"]["ObjectionProgressView"] | null;
+            objectionWorkingDays: number;
+            reception: components["schemas"]["ReceivingPartnerView"] | null;
+            lead: components["schemas"]["ReceivingPartnerView"] | null;
+            journeys: components["schemas"]["BookedReceiversView"][];
+            toCall: components["schemas"]["PartnerToCallView"][];
         };
         TravelWindow: Record<string, never>;
         TravelWindowBody: {

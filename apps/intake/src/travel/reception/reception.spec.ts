@@ -7,6 +7,10 @@ import type { CaseFile, Given } from '../../../test/case-file.js';
 import { codes, depart, intake, KINDS, legs, NOTIFIED, says, setUpDepartures, shifted } from '../../../test/departure-setup.js';
 
 setUpDepartures();
+let start: Date;
+beforeAll(() => {
+  start = intake.clock.now();
+});
 
 const DAY = dayFromNow(22);
 const UNCLE = { name: 'An uncle', organisation: 'None', phone: '+1 555 0177' };
@@ -21,13 +25,13 @@ const answer = (file: CaseFile, { journeyId, version }: { journeyId: string; ver
   intake.act('carla.coordinator', file, 'handover/receiver', { journeyId, version, answer: said }, {});
 
 async function approved(given: Given = {}, consents = true): Promise<CaseFile> {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(start);
   const file = await intake.given(given);
   const personRef = await addPerson(intake.acts, file);
   await says(file, { shareWithPartner: 'yes' });
   if (consents)
     await intake.acts.query(
-      `INSERT INTO consent (consent_id, return_id, person_ref, code, given, at, act_id) VALUES (gen_random_uuid(), $1, $2, 'CN-02', true, now(), $3)`,
+      `INSERT INTO consent (consent_id, return_id, person_ref, code, given, at, act_id) VALUES (gen_random_uuid(), $1, $2, 'CN-02', true, guard_now(), $3)`,
       [file.returnId, personRef, await act(intake.acts, file.returnId, 'record-consent')],
     );
   expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
@@ -201,8 +205,7 @@ test('the timeline says who did what, and expiry after the departure changes nei
 });
 
 test('the earliest departure follows both objection periods', async () => {
-  const now = new Date();
-  const monday = new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth(), now.getUTCDate() + 8 - now.getUTCDay(), 9));
+  const monday = new Date(Date.UTC(start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate() + 8 - start.getUTCDay(), 9));
   await intake.clock.moveTo(monday);
   const day = monday.toISOString().slice(0, 10);
   expect((await intake.get('olga.officer', '/api/journeys/earliest-departure')).body).toEqual({
