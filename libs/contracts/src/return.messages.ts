@@ -78,6 +78,8 @@ export class FactsOnRecord {
   @IsOptional() @IsInt() @Min(1) refusedRevision?: number;
   /** As in `ReturnRelated`, where there are any: a partner that is kept from one of them is not even asked for this one. */
   @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
+  /** Intake will say whether support is paused once this revision is reviewed. No partner is newly asked before that. */
+  @IsOptional() @IsBoolean() pauseCheckFollows?: boolean;
 }
 
 /** First revision is on record: review it, and ask for support. */
@@ -136,6 +138,15 @@ export class ReturnStatusChanged extends NewsOfReturn {
   @IsIn(RETURN_STATES) to!: ReturnState;
   /** Codes only: SG-xx, G-xx, SV-xx, T-xx or a keyword. */
   @IsArray() @ArrayMaxSize(100) @Matches(/^[A-Za-z0-9-]{1,40}$/, { each: true }) reasons!: string[];
+  /** As in `return.support-checked`, which this message then replaces. Absent while unknown, after departure, and in earlier versions. */
+  @IsOptional() @IsBoolean() supportPaused?: boolean;
+}
+
+/** Whether the support request is paused, because a stated legal bar or a hold may prevent the return. Never names the cause. */
+export class ReturnSupportChecked extends AboutReturn {
+  static readonly type: string = 'return.support-checked';
+  static readonly version: number = 1;
+  @IsBoolean() supportPaused!: boolean;
 }
 
 /** Something on file is new although the state is the same: a signature, a promise of support, a journey. Says nothing of it. */

@@ -85,7 +85,7 @@ export function purposeOf(rolesOnCase: readonly Role[]): Purpose | undefined {
 const OFFER = [
   ...['supportRequestId', 'number', 'version', 'state', 'offeredAt', 'answerBy', 'partnerId', 'partnerName', 'country', 'region'],
   ...['plannedWeeks', 'ageBand', 'gender', 'languages', 'services', 'accessibility', 'excludedPlaces', 'funding', 'notes', 'confirmation'],
-  ...['provisional', 'changes', 'host'],
+  ...['provisional', 'paused', 'changes', 'host', 'accompanyingChildren', 'authority'],
 ] as const;
 
 /**
@@ -102,6 +102,7 @@ export const PARTNER_SEES = {
     'hasLeft',
     'arrivalCalledOff',
     'arrivalHour',
+    'bookedArrival',
     'dependants',
     'toGuardian',
     'treatmentNeeds',

@@ -36,10 +36,12 @@ export class CatalogueService {
     return requiredServices(this.catalogue, record.facts, evidence, record.addedServices);
   }
 
-  /** Needs are assessed when none of the `required` services rests only on an unknown fact or on missing evidence. */
-  isAssessed(record: FactsOnRecord, required: readonly NeededService[]): boolean {
+  /** What a revision requires. A service is `unassessed` if it rests only on an unknown fact or on missing evidence. */
+  assessed(record: FactsOnRecord): NeededService[] {
     const evidence = evidenceOf(record, dayOf(new Date(record.recordedAt)));
     const established = requiredServices(this.catalogue, record.facts, evidence, record.addedServices, 'optimistic');
-    return required.every(({ code }) => established.some((each) => each.code === code));
+    return requiredServices(this.catalogue, record.facts, evidence, record.addedServices).map((service) =>
+      established.some(({ code }) => code === service.code) ? service : { ...service, unassessed: true },
+    );
   }
 }

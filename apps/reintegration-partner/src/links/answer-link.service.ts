@@ -18,7 +18,16 @@ import { TEXTS } from './all-texts.js';
 import { readAnswer } from './answer-form.js';
 import type { LinkAnswer } from './answer-form.js';
 import { AnswerLinks } from './answer-links.service.js';
-import { answerPage, expiredPage, promisePage, saidPage, shownOfPromise, shownOfRequest, supersededPage } from './answer-page.js';
+import {
+  answerPage,
+  expiredPage,
+  pausedPage,
+  promisePage,
+  saidPage,
+  shownOfPromise,
+  shownOfRequest,
+  supersededPage,
+} from './answer-page.js';
 import type { Page } from './answer-page.js';
 import { CapacityLinkService } from './capacity-link.service.js';
 import type { Journey } from './journey.js';
@@ -93,6 +102,7 @@ export class AnswerLinkService {
     if ('html' in opened) return opened;
     if (opened.isSuperseded) return { status: 200, html: supersededPage(opened.view, opened.language, !opened.hasOtherWay) };
     const { isPromise, view, language, journey } = opened;
+    if (view.paused) return { status: 200, html: pausedPage(view, language, isPromise, journey) };
     return { status: 200, html: isPromise ? promisePage(view, language, journey) : answerPage(view, language) };
   }
 
@@ -110,6 +120,8 @@ export class AnswerLinkService {
     if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
     if ((answer.act === 'reaffirm' && opened.isSuperseded) || (answer.act === 'withdraw' && opened.hasOtherWay))
       return { status: 410, html: saidPage(language, `${said.unheard} ${said.superseded}`) };
+    if (opened.view.paused && !['decline', 'withdraw', 'arrived'].includes(answer.act))
+      return { status: 409, html: pausedPage(opened.view, language, opened.isPromise, opened.journey) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
     if (answer.act === 'reaffirm' && form.get('seen') !== shownOfPromise(opened.view))
       return { status: 409, html: promisePage(opened.view, language, opened.journey) };
@@ -139,7 +151,7 @@ export class AnswerLinkService {
       const { caseRef, offerId, kind, organisation, languages } = letter;
       await this.cases.lock(tx, [caseRef]);
       if (!(await useLetter(tx, letterId, at))) return undefined;
-      await this.cases.write(tx, [offerId], kind === 'kept' ? 'kept' : 'offer', at);
+      await this.cases.write(tx, [offerId], kind === 'kept' ? 'kept' : 'offer', at, { despitePause: true });
       const caller = holderOf(letterId, organisation);
       const detail = { purpose: purposeOf(caller.roles), act: 'renew-link' };
       await recordAudit(tx, { action: 'support-request.read', caller, subject: caseRef, detail }, at);

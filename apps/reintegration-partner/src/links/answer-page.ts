@@ -68,8 +68,8 @@ export function answerPage(view: PartnerView, language: Language, isRepeated = f
     filled(said.asked, { country: countryName(view.country, language) }),
     html`${isRepeated ? html`<p role="alert" class="alert">${said.changes.again}</p>` : undefined} ${amendment(view, language)}
       ${listed(view, language)} ${view.notes.length === 0 ? undefined : thread(view.notes, said, language)}
-      ${form('confirm', said.yes, seen)}
       <p>${said.yesMeans}</p>
+      ${form('confirm', said.yes, seen)}
       ${view.services.length < 2 ? undefined : folded(said.part, form('part', said.send, [seen, ...choices('service', 'checkbox', services)]))}
       ${view.host === undefined ? negotiation : undefined}
       ${folded(said.no, form('decline', said.send, [seen, ...choices('reason', 'radio', said.reasons)]))}`,
@@ -99,6 +99,21 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
     ${amendment(view, language)} ${listed(view, language, journey)} ${journey.state === null ? undefined : alarms(view, said)}
     ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${shownOfPromise(view)}" />`) : undefined}
     ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
+  );
+}
+
+/** The same for every cause, and without the request. The partner can still step back, or report on a journey that was called off. */
+export function pausedPage(view: PartnerView, language: Language, isPromise: boolean, journey: Journey): string {
+  const said = TEXTS[language];
+  const reasons = choices('reason', 'radio', said.reasons);
+  const seen = html`<input type="hidden" name="seen" value="${shownOfRequest(view)}" />`;
+  return pageOf(
+    view,
+    language,
+    said.paused,
+    html`<p>${isPromise ? said.pausedConfirmed : said.pausedAsked}</p>
+      ${definitions([[said.number, view.number]])} ${isPromise && journey.state !== null ? alarms(view, said) : undefined}
+      ${isPromise ? folded(said.gone, form('withdraw', said.send, reasons)) : folded(said.no, form('decline', said.send, [seen, ...reasons]))}`,
   );
 }
 

@@ -14,7 +14,7 @@ const isolated = (text: string): string => `\u2068${text}\u2069`;
  * of the person it says the country only; the rest is behind the link.
  */
 export function letterText(
-  { kind, journey }: { readonly kind: LetterKind; readonly journey: Journey },
+  { kind, journey, endsPause = false }: { readonly kind: LetterKind; readonly journey: Journey; readonly endsPause?: boolean },
   view: PartnerView,
   language: Language,
   token: string,
@@ -33,10 +33,14 @@ export function letterText(
       ...(view.confirmation?.doubt?.seen !== undefined ? [doubtText(said, journey)] : []),
     ],
   }[kind];
-  const first =
-    view.changes === null ? opening : [...opening, filled(said.changes.mailed, { parts: changedParts(view.changes, language) })];
+  const changes = view.changes === null ? [] : [filled(said.changes.mailed, { parts: changedParts(view.changes, language) })];
+  const first = view.paused
+    ? [said.paused, kind === 'kept' ? said.pausedConfirmed : said.pausedAsked]
+    : [...(endsPause ? [said.resumed] : []), ...opening, ...changes];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
-  const lines = [[said.number, view.number] as const].concat(kind === 'kept' ? [] : [[said.answerBy, dayText(view.answerBy, language)]]);
+  const lines = [[said.number, view.number] as const].concat(
+    kind === 'kept' || view.paused ? [] : [[said.answerBy, dayText(view.answerBy, language)]],
+  );
   const link = `{application}/api/answers/${token}`;
   const text = [
     ...first,

@@ -11,6 +11,7 @@ export interface LetterOnRecord {
   readonly caseRef: string;
   readonly authority: string;
   readonly kind: LetterKind;
+  readonly endsPause: boolean;
   readonly organisation: string;
   readonly address: string | null;
   readonly languages: readonly string[];
@@ -35,12 +36,12 @@ export interface LetterOnRecord {
 
 /** Of `letter l` and `offer o`: written for this offer or an earlier amendment of it, and not for one that had ended in between. */
 const IS_OF_OFFER = 'l.offered_at >= coalesce(o.open_since, o.offered_at)';
-const IS_WANTED = `l.used_at IS NULL AND CASE l.kind WHEN 'kept' THEN promised.live ELSE ${IS_OF_OFFER} AND o.state IN ('open', 'silent') END`;
+const IS_WANTED = `l.used_at IS NULL AND o.pause IS DISTINCT FROM 'hidden' AND CASE l.kind WHEN 'kept' THEN promised.live ELSE ${IS_OF_OFFER} AND o.state IN ('open', 'silent') END`;
 
 /** A revoked link expires at its `offered_at`. */
 export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<LetterOnRecord | undefined> {
   const rows = await tx.query<LetterOnRecord[]>(
-    `SELECT l.offer_id AS "offerId", l.kind, o.organisation, p.contact_email AS address, p.languages,
+    `SELECT l.offer_id AS "offerId", l.kind, l.ends_pause AS "endsPause", o.organisation, p.contact_email AS address, p.languages,
        o.case_ref AS "caseRef", (SELECT c.authority FROM support_case c WHERE c.case_ref = o.case_ref) AS authority,
        ${IS_WANTED} AND l.expires_at > $2 AND l.expires_at > l.offered_at AS open,
        ${IS_WANTED} AND l.expires_at <= $2 AND l.expires_at > l.offered_at AND p.contact_email IS NOT NULL AS "isRenewable",

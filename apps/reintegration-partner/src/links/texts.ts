@@ -7,6 +7,12 @@ export interface Texts {
   readonly asked: string;
   /** For a request in the host country, instead of `asked`, `promised` and `weeks`. */
   readonly host: Readonly<Record<'asked' | 'promised' | 'days' | 'urgent', string>>;
+  readonly paused: string;
+  readonly pausedAsked: string;
+  readonly pausedConfirmed: string;
+  readonly resumed: string;
+  readonly children: string;
+  readonly unassessed: string;
   readonly reminder: string;
   readonly news: string;
   readonly promised: string;

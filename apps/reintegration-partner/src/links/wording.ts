@@ -98,7 +98,8 @@ export function requestLines(view: PartnerView, language: Language, journey?: Jo
   const said = TEXTS[language];
   const { place, weeks, person, languages, accessible, excluded, funding } = fieldsOf(view, language);
   const { dependants = 0 } = view;
-  const services = view.services.map(({ code }) => code);
+  const servicesThatAre = (unassessed: boolean): ServiceCode[] =>
+    view.services.filter((service) => (service.unassessed === true) === unassessed).map(({ code }) => code);
   return withValues([
     [said.number, view.number],
     place,
@@ -106,8 +107,10 @@ export function requestLines(view: PartnerView, language: Language, journey?: Jo
     [said.arrivesAt, journey !== undefined && meets(view) ? hourText(journey, language) : null],
     person,
     [said.dependants, dependants === 0 ? null : String(dependants)],
+    [said.children, view.accompanyingChildren === 0 ? null : String(view.accompanyingChildren)],
     languages,
-    [said.services, servicesText(services, language)],
+    [said.services, servicesText(servicesThatAre(false), language)],
+    [said.unassessed, servicesText(servicesThatAre(true), language)],
     accessible,
     excluded,
     funding,

@@ -35,6 +35,7 @@ import { IntakeFactsService } from './support-request/intake-facts.service.js';
 import { MovedDatesService } from './support-request/moved-dates.service.js';
 import { NewAddressService } from './support-request/new-address.service.js';
 import { ReaffirmationService } from './support-request/reaffirmation.service.js';
+import { PauseService } from './pause/pause.service.js';
 import { SendingService } from './support-request/sending.service.js';
 import { SupportCaseService } from './support-request/support-case.service.js';
 import { SupportOutbox } from './support-request/support-outbox.service.js';
@@ -74,6 +75,7 @@ import { NoteService } from './thread/note.service.js';
     BarredPartnerService,
     IntakeFactsService,
     SendingService,
+    PauseService,
     MovedDatesService,
     CaseEffectsService,
     ReaffirmationService,

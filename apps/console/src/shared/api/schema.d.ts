@@ -3524,7 +3524,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -3759,7 +3759,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -3994,7 +3994,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4229,7 +4229,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -18039,7 +18039,7 @@ export interface paths {
                         "application/json": components["schemas"]["ArrivalHourView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-confirmed`, `/problems/revision-changed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-confirmed`, `/problems/revision-changed`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18232,7 +18232,7 @@ export interface paths {
                         "application/json": components["schemas"]["ConfirmationView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/request-closed`, `/problems/window-passed`, `/problems/window-not-covered`, `/problems/not-offered`, `/problems/already-covered`, `/problems/capacity-exhausted`, `/problems/partner-not-eligible`, `/problems/conflict-of-interest` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/request-closed`, `/problems/request-paused`, `/problems/window-passed`, `/problems/window-not-covered`, `/problems/not-offered`, `/problems/already-covered`, `/problems/capacity-exhausted`, `/problems/partner-not-eligible`, `/problems/conflict-of-interest` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18280,7 +18280,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/second-person` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/second-person`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18328,7 +18328,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18377,7 +18377,7 @@ export interface paths {
                         "application/json": components["schemas"]["NoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request`, `/problems/request-superseded` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request`, `/problems/request-superseded`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18613,7 +18613,7 @@ export interface paths {
                         "application/json": components["schemas"]["NoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/host-request`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18660,7 +18660,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/nothing-confirmed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/nothing-confirmed`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18705,7 +18705,7 @@ export interface paths {
                         "application/json": components["schemas"]["SentRequestDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-closed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-closed`, `/problems/request-paused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -22355,6 +22355,7 @@ export interface components {
             /** @enum {string} */
             code: "SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26";
             title: string;
+            unassessed?: boolean;
         };
         LabelledView: {
             value: string;
@@ -22955,6 +22956,7 @@ export interface components {
             /** @example SR-000123 */
             number: string;
             provisional: boolean;
+            paused: boolean;
             changes?: components["schemas"]["RequestChangesDto"] | null;
             /** Format: date-time */
             notifyAt?: string | null;
@@ -22975,6 +22977,7 @@ export interface components {
             /** @enum {string} */
             ageBand: "adult" | "child" | "unknown";
             gender?: string;
+            accompanyingChildren?: number;
             languages: string[];
             services: components["schemas"]["LabelledServiceDto"][];
             accessibility: string[];
@@ -24893,7 +24896,7 @@ export interface components {
             /** @enum {string} */
             reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
             /** @enum {string} */
-            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
+            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "unknown";
             olderThanMinutes?: number;
             why: string;
         };

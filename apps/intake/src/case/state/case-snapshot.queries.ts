@@ -119,6 +119,8 @@ interface Row {
   stated_dangers: string | null;
   has_unverified: boolean;
   corrects_danger: boolean;
+  support_paused: boolean;
+  support_checked_revision: number;
 }
 
 /** To the microsecond first: a float may fall short of its millisecond, and the others are asked about that of the revision. */
@@ -273,6 +275,7 @@ function standingOf(row: Row): CaseSnapshot {
       announcedState: row.announced_state,
       attention: listOf(row.attention),
       nextChangeAt: row.next_change_at === null ? null : instant(row.next_change_at),
+      support: { isPaused: row.support_paused, revision: row.support_checked_revision },
     },
     current: currentOf(row),
     additiveSince: row.additive_since,

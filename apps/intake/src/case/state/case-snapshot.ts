@@ -219,6 +219,8 @@ export interface CaseSnapshot {
     readonly announcedState: ReturnState | null;
     readonly attention: readonly string[];
     readonly nextChangeAt: Date | null;
+    /** What was last announced about the support request. */
+    readonly support: { readonly isPaused: boolean; readonly revision: number };
   };
   /** null only for a draft. */
   readonly current: CurrentRevision | null;
@@ -295,6 +297,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
       announcedState: null,
       attention: [],
       nextChangeAt: null,
+      support: { isPaused: false, revision: 0 },
     },
     additiveSince: submitted ? 1 : 0,
     review: null,

@@ -12,7 +12,15 @@ test('whoever has a case open hears of an act, and of other reasons, that leave 
   const derived = deriveState(ready, NOW);
   const { state, reasons, nextChangeAt } = derived;
   const attention = derived.attention.map(({ key }) => key).sort();
-  const stored = { ...ready.stored, state, announcedState: state, reasons, nextChangeAt, attention };
+  const stored = {
+    ...ready.stored,
+    state,
+    announcedState: state,
+    reasons,
+    nextChangeAt,
+    attention,
+    support: { isPaused: false, revision: ready.revision },
+  };
   const told = { ...ready, eventVersion: 4, stored };
   expect(stateChange(told, derived, NOW)).toMatchObject({ messages: [], unchanged: true });
   for (const change of [

@@ -10,6 +10,7 @@ import {
   ReturnRefused,
   ReturnReopened,
   ReturnStatusChanged,
+  ReturnSupportChecked,
   ReturnSuspended,
   ReturnUpdated,
 } from '@safeguard/contracts';
@@ -19,6 +20,8 @@ import type { Attention } from './alert-conditions.js';
 import { alertOf, hasNewCause } from './alert-keys.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import type { DerivedState } from './return-state.js';
+import { checkSupport } from './support-pause.js';
+import type { SupportCheck } from './support-pause.js';
 import { whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
 
@@ -51,6 +54,7 @@ export interface StateChange {
   /** What officers, senior or not, have to do: not everybody may. null where it is the turn of others. */
   readonly turnAbout: TurnAbout | null;
   readonly attention: readonly string[];
+  readonly support: SupportCheck;
   readonly eventVersion: number;
   /** An approval that fell with this derivation. */
   readonly suspends: { readonly approvalId: string; readonly causes: readonly string[] } | null;
@@ -100,7 +104,7 @@ const isLeftToMonitors = (key: string, { correctsDanger }: CaseSnapshot): boolea
 export const attentionOver = (key: string, caseRef: string, at: Date): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey: dedupeKey(key, caseRef), at: at.toISOString() });
 
-function attentionMessages(standing: CaseSnapshot, wanted: readonly Attention[], at: Date): object[] {
+function attentionMessages(standing: CaseSnapshot, wanted: readonly Attention[], isPaused: boolean, at: Date): object[] {
   const { caseRef, stored } = standing;
   const storedAs = (key: string): string | undefined => stored.attention.find((each) => alertOf(each) === alertOf(key));
   const raised = wanted.filter(({ key, causes }) => {
@@ -118,7 +122,8 @@ function attentionMessages(standing: CaseSnapshot, wanted: readonly Attention[],
   return [
     ...replaced.map(({ key }) => attentionOver(key, caseRef, new Date(at.getTime() - 1))),
     ...raised.map(({ code, key, severity, reasons, dueAt, roles }) => {
-      const audience = audienceOf(code, standing);
+      // During a pause, partners do not hear that another partner's support was lost.
+      const audience = audienceOf(code, isPaused && code === 'AL-10' ? { ...standing, partnerOrganisations: [] } : standing);
       return messageOf(AttentionRaised, {
         code,
         severity,
@@ -148,6 +153,9 @@ function courseChange({ stored: { announcedState: from }, departure }: CaseSnaps
   return to === 'refused' ? ReturnRefused : to === 'withdrawn' ? ReturnClosed : null;
 }
 
+const isNews = ({ isPaused, revision }: SupportCheck, { stored: { support }, current }: CaseSnapshot): boolean =>
+  current !== null && (isPaused !== support.isPaused || revision !== support.revision);
+
 const same = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((value, index) => value === b[index]);
 
@@ -171,10 +179,14 @@ export function stateChange(standing: CaseSnapshot, derived: DerivedState, at: D
   const about = (): AboutReturnFields => said((eventVersion += 1));
   const messages = (announcements ?? []).filter(({ returnId }) => returnId === standing.returnId).map(({ build }) => build(about()));
   const codes = reasons.filter((reason) => /^[A-Za-z0-9-]{1,40}$/.test(reason)).slice(0, 100);
-  if (state !== stored.announcedState && state !== 'draft') {
-    messages.push(
-      messageOf<ReturnStatusChanged>(ReturnStatusChanged, { ...about(), from: stored.announcedState, to: state, reasons: codes }),
-    );
+  const checked = checkSupport(standing, derived.clearance);
+  const support = checked ?? stored.support;
+  // A departure ends the pause by its own message.
+  const pause = checked === null || standing.departure !== null ? null : { supportPaused: checked.isPaused };
+  const isNewState = state !== stored.announcedState && state !== 'draft';
+  if (isNewState) {
+    const change = { from: stored.announcedState, to: state, reasons: codes, ...pause };
+    messages.push(messageOf<ReturnStatusChanged>(ReturnStatusChanged, { ...about(), ...change }));
     const course = courseChange(standing, state);
     if (course !== null) messages.push(messageOf(course, about()));
     if (state === 'suspended') messages.push(messageOf<ReturnSuspended>(ReturnSuspended, { ...about(), causes: codes }));
@@ -182,8 +194,12 @@ export function stateChange(standing: CaseSnapshot, derived: DerivedState, at: D
     // A hint counts nothing: whoever hears it fetches what there is.
     messages.push(messageOf(ReturnUpdated, said(Math.max(1, eventVersion))));
   }
+  if (!isNewState && pause !== null && isBeforeDeparture(state) && isNews(support, standing))
+    messages.push(messageOf<ReturnSupportChecked>(ReturnSupportChecked, { ...about(), ...pause }));
   const attention = derived.attention.map(({ key }) => key).sort();
-  messages.push(...attentionMessages(standing, [...derived.attention, ...leftWithoutSupport(standing, derived.clearance)], at));
+  messages.push(
+    ...attentionMessages(standing, [...derived.attention, ...leftWithoutSupport(standing, derived.clearance)], support.isPaused, at),
+  );
   return {
     returnId: standing.returnId,
     state,
@@ -194,6 +210,7 @@ export function stateChange(standing: CaseSnapshot, derived: DerivedState, at: D
     turnOf: whose,
     turnAbout: whose === 'officer' || whose === 'senior-officer' ? turnAbout : null,
     attention,
+    support,
     eventVersion,
     suspends:
       derived.approval.is === 'suspended' && approval !== null && approval.suspension === null

@@ -24,6 +24,10 @@ function isStated({ code, standing }: OpenSafeguard, { current }: CaseSnapshot):
   return standing !== 'unanswered';
 }
 
+/** The legal bars that stand on a stated fact or finding, adverse or pending. An unknown fact is never one. Empty until the review is in. */
+export const statedBars = (snapshot: CaseSnapshot, clearance: Clearance): OpenSafeguard[] =>
+  openBars(clearance).filter((bar) => isStated(bar, snapshot));
+
 /** An older review does not say whether its level rests on unknowns. Any stated factor or a dangerous destination then counts. */
 function dangersOf(review: Review): readonly string[] {
   if (review.statedDangers !== undefined) return review.statedDangers;
@@ -34,7 +38,7 @@ function dangersOf(review: Review): readonly string[] {
 /** Bars and dangers come from the review, so both are empty while a revision waits for one. */
 export function statedConcerns(snapshot: CaseSnapshot, clearance: Clearance): StatedConcerns {
   return {
-    bars: openBars(clearance).flatMap((bar) => (isStated(bar, snapshot) ? [bar.code] : [])),
+    bars: statedBars(snapshot, clearance).map(({ code }) => code),
     dangers: snapshot.review === null ? [] : dangersOf(snapshot.review),
     child: snapshot.current?.hasStatedChild === true,
   };

@@ -41,6 +41,7 @@ export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRev
     ),
     addedServices: [...of.addedServices],
     excludedPlaces: [...of.excludedPlaces],
+    pauseCheckFollows: true,
     ...(of.refusedRevision === undefined ? {} : { refusedRevision: of.refusedRevision }),
   };
   return of.revision === 1 ? messageOf<ReturnSubmitted>(ReturnSubmitted, fields) : messageOf<ReturnRevised>(ReturnRevised, fields);

@@ -6,6 +6,8 @@ import { weeksAround } from '../calendar/days.js';
 export interface NeededService {
   readonly code: ServiceCode;
   readonly reasons: readonly string[];
+  /** Required only because a fact is unknown or lacks evidence. */
+  readonly unassessed?: true;
   /** The day on which it came to be needed, where that was after the departure. */
   readonly since?: string;
   /** Required only because papers or answers have lapsed since the departure: nobody renews them for somebody who has left. */
@@ -64,6 +66,16 @@ export function hostNeedFrom(need: SupportNeed, today: string): SupportNeed {
 /** Whole weeks hide the day of travel from a partner that has not confirmed. A host request has no journey to hide. */
 export const daysShown = ({ host }: SupportNeed, window: Window): { from: string; to: string } =>
   host === undefined ? weeksAround(window) : { from: window.earliest, to: window.latest };
+
+/** `heads` counts the principal too: as a child, or as both child and adult while the age is unknown. */
+export const accompanyingChildren = ({ heads, ageBand }: SupportNeed): number =>
+  Math.max(
+    0,
+    Math.min(
+      heads.persons - 1,
+      heads.children - (ageBand === 'child' || (ageBand === 'unknown' && heads.children > heads.persons - heads.adults) ? 1 : 0),
+    ),
+  );
 
 export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftOn !== null;
 

@@ -17,6 +17,7 @@ CREATE POLICY offer_of_authority ON offer FOR SELECT
 CREATE POLICY offer_own ON offer FOR SELECT
   USING (
     state IN ('open', 'silent', 'confirmed')
+    AND pause IS DISTINCT FROM 'hidden'
     AND (
       organisation = (SELECT own_organisation())
       AND (SELECT has_role('partner-coordinator', 'partner-caseworker'))

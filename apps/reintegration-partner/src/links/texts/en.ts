@@ -8,6 +8,13 @@ export const en: Texts = {
     days: 'Period of assistance',
     urgent: 'This request is urgent. Please answer within four hours.',
   },
+  paused: 'This request is paused.',
+  pausedAsked: 'You do not need to answer now, and no deadline is running. We will write to you if the request continues.',
+  pausedConfirmed:
+    'Your confirmation remains valid, and you do not need to do anything now. We will write to you if the request continues.',
+  resumed: 'The pause has ended, and the request continues.',
+  children: 'Accompanying children',
+  unassessed: 'Possibly needed (not yet assessed)',
   reminder: 'We have no answer from you yet.',
   news: 'The authority has answered your question or proposal.',
   promised: 'You have confirmed support for a person returning to {country}.',

@@ -18,7 +18,7 @@ export class ArrivalHourController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiOkResponse({ type: ArrivalHourView })
-  @ApiProblems('not-found', 'nothing-confirmed', 'revision-changed')
+  @ApiProblems('not-found', 'nothing-confirmed', 'revision-changed', 'request-paused')
   answer(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: HourAnswerDto): Promise<ArrivalHourView> {
     return this.hours.answer(caller, id, dto);
   }

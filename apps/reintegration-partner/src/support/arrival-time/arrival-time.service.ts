@@ -23,6 +23,7 @@ import {
   hourToldOf,
   supportConfirmed,
 } from '../support-request/support-messages.js';
+import { requestPaused } from '../support-request/request-paused.js';
 import type { ArrivalHourView, HourAnswerDto } from './arrival-time.dto.js';
 import { conditionsOfOthers, isAnyNew, isAskedOf, isConditional } from './arrival-time.js';
 import {
@@ -147,7 +148,7 @@ export class ArrivalTimeService {
         if (!isAsked) return [attentionCleared(hourRefusedKey(caseRef), at)];
         const each = cases.get(caseRef);
         const lead = each === undefined ? undefined : leadOf(each);
-        return each === undefined || lead === undefined ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
+        return each === undefined || lead === undefined || each.paused ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
       });
       await this.outbox.add(tx, questions);
     });
@@ -175,6 +176,7 @@ export class ArrivalTimeService {
   ): Promise<ArrivalHourView> {
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, onBehalf));
+      if (each.paused) throw requestPaused();
       const lead = leadOf(each);
       if (lead?.partnerId !== offer.partnerId)
         throw new Problem('nothing-confirmed', 409, 'Only the lead partner can accept or refuse the arrival time.');

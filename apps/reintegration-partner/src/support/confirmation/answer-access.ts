@@ -20,6 +20,7 @@ export function answerableOffer<O extends OfferRow>(
     onBehalfOf === null
       ? offers.find((each) => each.organisation === organisation)
       : offers.find((each) => each.byLiaison && each.partnerId === onBehalfOf);
+  if (offer?.pause === 'hidden') return null;
   if (statesConflict === true && offer !== undefined && offer.declineReason !== 'conflict-of-interest') return offer;
   return offer !== undefined && ['open', 'silent', 'confirmed'].includes(offer.state) ? offer : null;
 }

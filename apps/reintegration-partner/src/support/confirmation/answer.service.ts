@@ -9,6 +9,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
+import { requestPaused } from '../support-request/request-paused.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
@@ -133,6 +134,7 @@ export class AnswerService {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, { organisation: caller.organisation, onBehalfOf: null });
+      if (each.paused) throw requestPaused();
       await refuseSuperseded(tx, this.cases, each, requestId);
       const own = ownConfirmations(each, offer);
       await refuseUnseenDoubt(tx, each, own, seen);
@@ -151,6 +153,7 @@ export class AnswerService {
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       const offer = each?.offers.find((asked) => asked.partnerId === confirmation?.partnerId);
       if (each === undefined || confirmation === undefined || offer?.byLiaison !== true) throw neverAsked();
+      if (each.paused) throw requestPaused();
       await refuseSuperseded(tx, this.cases, each, requestId);
       await refuseUnseenDoubt(tx, each, [confirmation], seen);
       return confirmation.state === 'standing'
@@ -226,6 +229,7 @@ export class AnswerService {
       const at = this.clock.now();
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       if (each === undefined || confirmation === undefined) throw neverAsked();
+      if (each.paused) throw requestPaused();
       if (confirmation.state !== 'awaiting-call-back')
         throw new Problem('not-awaiting-call-back', 409, 'This confirmation is not waiting for a call-back.');
       await refuseSuperseded(tx, this.cases, each, requestId);

@@ -35,6 +35,7 @@ export class ConfirmationController {
     'not-found',
     'request-superseded',
     'request-closed',
+    'request-paused',
     'window-passed',
     'window-not-covered',
     'not-offered',
@@ -75,7 +76,7 @@ export class ConfirmationController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen', 'nothing-confirmed')
+  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen', 'nothing-confirmed', 'request-paused')
   @ApiBody({ type: SeenDto, required: false })
   reaffirm(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto?: SeenDto): Promise<object> {
     return this.answers.reaffirm(caller, id, dto?.seen);
@@ -87,7 +88,7 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen')
+  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen', 'request-paused')
   reaffirmFor(
     @CurrentCaller() caller: Caller,
     @Param('id', UuidPipe) id: string,
@@ -103,7 +104,7 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'not-awaiting-call-back', 'request-superseded', 'doubt-not-seen', 'second-person')
+  @ApiProblems('not-found', 'not-awaiting-call-back', 'request-superseded', 'doubt-not-seen', 'second-person', 'request-paused')
   @ApiBody({ type: SeenDto, required: false })
   callBack(
     @CurrentCaller() caller: Caller,

@@ -15,6 +15,7 @@ import { isSameNeed } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import type { TakenPlaces } from '../../matching/partner-directory.service.js';
+import { requestPaused } from '../support-request/request-paused.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, callBackAwaited, supportConfirmed, tracingKey } from '../support-request/support-messages.js';
@@ -124,6 +125,7 @@ export class ConfirmationService {
     const offer = desk === undefined ? null : answerableOffer(desk.offers, answering(caller, dto.onBehalf));
     if (desk === undefined || offer === null)
       return { error: new NotYours('The support request was not found, or your organisation is not being asked for it.') };
+    if (offer.pause !== null) return { error: requestPaused() };
     const tooLong = desk.need.host === undefined ? daysProblem(dto) : undefined;
     if (tooLong !== undefined) return { error: tooLong };
     if (desk.requestId !== requestId) {

@@ -13,6 +13,7 @@ import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 import { TracingEndService } from '../support-request/tracing-end.service.js';
 import { ReaffirmationService } from '../support-request/reaffirmation.service.js';
+import { PauseService } from '../pause/pause.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import { newestOfEachCase } from './newest-of-each-case.js';
 
@@ -37,6 +38,7 @@ export class ReturnEventService {
     private readonly tracing: TracingEndService,
     private readonly doubts: ReaffirmationService,
     private readonly sending: SendingService,
+    private readonly pauses: PauseService,
     private readonly clock: Clock,
   ) {}
 
@@ -54,6 +56,8 @@ export class ReturnEventService {
     // Aborted, turned back, refused entry, or ended altogether: nobody is on the way any more, or there to be visited.
     const back = of((now, before) => before === 'departed' && now !== 'departed');
     await this.cases.noteLeaving(tx, back);
+    // Intake's pause may have overtaken the news that the person is back.
+    await this.pauses.pause(tx, back);
     const revisions = new Map(newest.map(({ caseRef, revision }) => [caseRef.toLowerCase(), revision]));
     const onRecord = [...(await this.cases.lock(tx, turned)).values()];
     // Whose case is closed abroad may be living with her family.
@@ -81,6 +85,7 @@ export class ReturnEventService {
     const changed = await this.cases.recordPhases(tx, inPhase(newest, 'departed'));
     const current = newest.filter((departure) => changed.has(departure.caseRef.toLowerCase()));
     const caseRefs = [...changed.keys()];
+    const unpaused = await this.pauses.endQuietly(tx, caseRefs);
     const asked = await this.cases.lock(tx, caseRefs);
     await this.arrivals.expect(tx, current, asked);
     await this.followUps.followDepartures(tx, departures);
@@ -93,10 +98,11 @@ export class ReturnEventService {
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked, ended });
     // After the plan, so that each partner gets one e-mail.
     await this.sending.sendProvisional(tx, caseRefs);
+    await this.pauses.sendWithheld(tx, caseRefs);
     const leaving = [...cases.values()].filter(({ caseRef }) => changed.get(caseRef)?.before !== 'departed');
     const unready = leaving.flatMap((each) => this.movedDates.unready(each));
     // Whoever is to meet them reads of it in time, and can answer from the letter.
-    await this.doubts.ask(tx, unready, this.clock.now(), offersOfLeads(cases));
+    await this.doubts.ask(tx, unready, this.clock.now(), [...offersOfLeads(cases), ...unpaused]);
   }
 }
 

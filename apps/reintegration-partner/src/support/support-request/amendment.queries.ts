@@ -15,7 +15,8 @@ export async function noteTermsSent(tx: Tx, offerIds: readonly string[]): Promis
   if (offerIds.length === 0) return;
   await tx.query(
     `UPDATE offer o SET earlier_terms = coalesce(nullif(o.sent_terms, ${TERMS}), o.earlier_terms), sent_terms = ${TERMS}, notify_at = NULL
-     FROM support_request r WHERE o.offer_id = ANY ($1) AND r.support_request_id = o.support_request_id AND NOT r.provisional`,
+     FROM support_request r WHERE o.offer_id = ANY ($1) AND r.support_request_id = o.support_request_id AND NOT r.provisional
+       AND o.pause IS NULL AND NOT o.withheld`,
     [offerIds],
   );
 }
@@ -23,7 +24,7 @@ export async function noteTermsSent(tx: Tx, offerIds: readonly string[]): Promis
 /** These partners have confirmed the request as it is now: later changes are compared with this. */
 export async function noteTermsSeen(tx: Tx, offerIds: readonly string[]): Promise<void> {
   await tx.query(
-    `UPDATE offer o SET earlier_terms = NULL, sent_terms = ${TERMS}, notify_at = NULL
+    `UPDATE offer o SET earlier_terms = NULL, sent_terms = ${TERMS}, notify_at = NULL, withheld = false
      FROM support_request r WHERE o.offer_id = ANY ($1) AND r.support_request_id = o.support_request_id`,
     [offerIds],
   );

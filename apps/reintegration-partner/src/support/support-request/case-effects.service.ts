@@ -17,6 +17,7 @@ import { noteDestinations } from './destination.queries.js';
 import { noLeadAlerts } from './no-lead-alert.js';
 import { insertLetters, letterDue } from './letter.queries.js';
 import { settleOffers, writeOffers } from './offer.queries.js';
+import { pauseOffers, withholdOffers } from './pause.queries.js';
 import { partnersAsked } from './plan-request.js';
 import { goOnWithout, letGo, showToWhoStays } from './interim-lead.queries.js';
 import type { LetGo } from './interim-lead.queries.js';
@@ -69,6 +70,8 @@ export class CaseEffectsService {
     const staying = await this.keepWhoStays(tx, effects, handed, at);
     const offers = effects.offers.map((offer) => ({ ...offer, offerId: newId() }));
     const notified = await writeOffers(tx, offers, at);
+    await withholdOffers(tx, notified);
+    await pauseOffers(tx, [...new Set(offers.map(({ caseRef }) => caseRef))]);
     await noteTermsSent(tx, notified);
     const letters = await insertLetters(tx, notified, 'offer', at);
     await markSupportLost(tx, [...effects.lost, ...effects.neverHad], true);

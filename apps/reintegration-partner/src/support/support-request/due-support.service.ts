@@ -7,6 +7,7 @@ import { SupportOutbox } from './support-outbox.service.js';
 import { awaitReaffirmation, dueConfirmationCases, dueConfirmations, endDue } from './confirmation-ending.queries.js';
 import type { DueConfirmation } from './confirmation-ending.queries.js';
 import { dueOfferCases, takeDueOffers } from './offer.queries.js';
+import { restConfirmations } from './pause.queries.js';
 import { SupportCaseService } from './support-case.service.js';
 import type { SupportCase } from './support-case.js';
 import { answersIn, attentionCleared, attentionRaised, reaffirmKey, silenceKeys } from './support-messages.js';
@@ -52,7 +53,7 @@ export class DueSupportService {
       if (refs.length === 0) return 0;
       const cases = await this.cases.lock(tx, refs);
       const at = this.clock.now();
-      const due = await dueConfirmations(tx, refs, at);
+      const due = await this.restPaused(tx, await dueConfirmations(tx, refs, at), cases, at);
       // A promise that does not count yet is used by nobody, and would keep every other partner from being asked.
       const used = [...cases.values()].flatMap(({ phase, confirmations }) =>
         phase === 'departed' ? confirmations.filter(({ state }) => state === 'standing').map((each) => each.confirmationId) : [],
@@ -69,6 +70,24 @@ export class DueSupportService {
       await this.cases.replan(tx, lapsing, at, { ended });
       return refs.length;
     });
+  }
+
+  /** In a paused case only confirmations whose days have passed are due. Returns what remains due. */
+  private async restPaused(
+    tx: Tx,
+    due: readonly DueConfirmation[],
+    cases: ReadonlyMap<string, SupportCase>,
+    at: Date,
+  ): Promise<DueConfirmation[]> {
+    const valid = [...cases.values()]
+      .flatMap(({ paused, confirmations }) => (paused ? confirmations : []))
+      .filter(({ validUntil }) => new Date(validUntil) > at)
+      .map(({ confirmationId }) => confirmationId);
+    await restConfirmations(
+      tx,
+      due.map(({ confirmationId }) => confirmationId).filter((id) => valid.includes(id)),
+    );
+    return due.filter(({ confirmationId }) => !valid.includes(confirmationId));
   }
 
   /** Whoever confirmed far ahead is asked in time whether it still stands. */

@@ -67,7 +67,7 @@ export class HostRequestService {
       need,
       requestId: newId(),
     }));
-    const unused = { refusedRevision: null, choiceRevision: 0, choiceDeclined: false, recordedAt: at.toISOString() };
+    const unused = { refusedRevision: null, choiceRevision: 0, choiceDeclined: false, revisionToCheck: 0, recordedAt: at.toISOString() };
     const opened = await upsertCases(
       tx,
       drafts.map((draft) => ({ ...draft, ...unused })),

@@ -70,6 +70,7 @@ export class IntakeFactsService {
       choiceRevision: hasChoice(record) ? record.revision : 0,
       choiceDeclined: declines(record),
       recordedAt: record.recordedAt,
+      revisionToCheck: record.pauseCheckFollows === true ? record.revision : 0,
     }));
     const upserted = await upsertCases(tx, heads);
     const at = this.clock.now();
@@ -116,7 +117,7 @@ export class IntakeFactsService {
       current.map(({ record, caseRef, leftOn, phase }) => {
         const known = before.get(caseRef);
         const isAbroad = phase === 'departed' && known !== undefined;
-        const need = isAbroad ? this.needAbroad(record, known, at) : needOf(record, this.catalogues.required(record));
+        const need = isAbroad ? this.needAbroad(record, known, at) : needOf(record, this.catalogues.assessed(record));
         return [caseRef, { ...need, leftOn }];
       }),
     );
@@ -149,7 +150,7 @@ export class IntakeFactsService {
       const { authority, revision } = record;
       const amended = amendedBy(need, before.get(caseRef));
       const isReady = (): boolean =>
-        (phase !== 'open' && !isClosed(phase)) || readyRevision >= revision || this.catalogues.isAssessed(record, need.services);
+        (phase !== 'open' && !isClosed(phase)) || readyRevision >= revision || need.services.every(({ unassessed }) => unassessed !== true);
       // A request that was sent stays sent. One that becomes ready is sent below, together with the offers that go on unchanged.
       const provisional = amended?.provisional ?? !isReady();
       const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred, provisional };
@@ -204,7 +205,7 @@ export class IntakeFactsService {
 
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
     const record = withAgeAsProven(revised, known.need);
-    const required = this.catalogues.required(record);
+    const required = this.catalogues.assessed(record);
     // Visits begin anew on her yes alone: a corrected birth date takes her no out of the facts.
     const lasting = this.catalogues
       .required(record, lastingEvidenceOf)

@@ -5,21 +5,33 @@ import type { LetterKind } from './support-case.js';
 
 export const letterDue = (letterId: string): LetterDue => messageOf(LetterDue, { letterId });
 
+export interface LetterOptions {
+  /** Written also during a pause. It then says only that the request is paused. */
+  readonly despitePause?: boolean;
+  readonly endsPause?: boolean;
+}
+
 /**
  * One letter for each offer that can be answered by it and whose partner can be written to; answers their ids. Its link is good for
- * two weeks, that of a promise for as long as promises are made ahead. A provisional request is not mailed.
+ * two weeks, that of a promise for as long as promises are made ahead. A provisional, withheld or paused request is not mailed.
  */
-export async function insertLetters(tx: Tx, offerIds: readonly string[], kind: LetterKind, at: Date): Promise<string[]> {
+export async function insertLetters(
+  tx: Tx,
+  offerIds: readonly string[],
+  kind: LetterKind,
+  at: Date,
+  options: LetterOptions = {},
+): Promise<string[]> {
   if (offerIds.length === 0) return [];
   const letters = await tx.query<{ letterId: string }[]>(
-    `INSERT INTO letter (letter_id, offer_id, kind, offered_at, expires_at)
-     SELECT gen_random_uuid(), o.offer_id, $2, o.offered_at, $3::timestamptz + CASE $2 WHEN 'kept' THEN interval '120 days' ELSE interval '14 days' END
+    `INSERT INTO letter (letter_id, offer_id, kind, offered_at, ends_pause, expires_at)
+     SELECT gen_random_uuid(), o.offer_id, $2, o.offered_at, $5, $3::timestamptz + CASE $2 WHEN 'kept' THEN interval '120 days' ELSE interval '14 days' END
      FROM offer o JOIN partner p USING (partner_id) JOIN support_request r USING (support_request_id)
-     WHERE o.offer_id = ANY ($1) AND p.contact_email IS NOT NULL AND CASE $2 WHEN 'kept'
+     WHERE o.offer_id = ANY ($1) AND p.contact_email IS NOT NULL AND (o.pause IS NULL OR ($4 AND o.pause = 'shown')) AND CASE $2 WHEN 'kept'
        THEN EXISTS (SELECT FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${HELD})
-       ELSE o.state IN ('open', 'silent') AND NOT r.provisional END
+       ELSE o.state IN ('open', 'silent') AND NOT r.provisional AND ($4 OR NOT o.withheld) END
      RETURNING letter_id AS "letterId"`,
-    [offerIds, kind, at],
+    [offerIds, kind, at, options.despitePause === true, options.endsPause === true],
   );
   return letters.map(({ letterId }) => letterId);
 }

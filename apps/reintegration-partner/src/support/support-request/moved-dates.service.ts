@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { addDays, dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { endOfDay } from '../../catalogue/calendar/days.js';
@@ -16,6 +15,7 @@ import { holdFrom, markMoved } from './moved-dates.queries.js';
 import { isClosed } from './support-case.js';
 import type { CasePhase, ConfirmationRow, SupportCase } from './support-case.js';
 import { answersIn, attentionRaised, reaffirmKey, supportEnded } from './support-messages.js';
+import { SupportOutbox } from './support-outbox.service.js';
 import { lastMomentToSpeak } from './validity.js';
 import type { Validity } from './validity.js';
 
@@ -28,7 +28,7 @@ export class MovedDatesService {
   constructor(
     private readonly catalogues: CatalogueService,
     private readonly directory: PartnerDirectory,
-    private readonly outbox: Outbox,
+    private readonly outbox: SupportOutbox,
   ) {}
 
   /** The confirmations of a case as they are for its new need, and the offers whose partners are to be written to. */

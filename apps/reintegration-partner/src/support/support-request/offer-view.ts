@@ -1,7 +1,7 @@
 import { dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { ArrivalHour } from '../arrival-time/arrival-time.js';
-import { daysShown, hasLeftOutside } from '../../catalogue/need/support-need.js';
+import { accompanyingChildren, daysShown, hasLeftOutside } from '../../catalogue/need/support-need.js';
 import type { NeededService, SupportNeed, Window } from '../../catalogue/need/support-need.js';
 import { changesSince } from './amendment.js';
 import type { Changes, Funding, Terms } from './amendment.js';
@@ -30,6 +30,7 @@ export interface OfferedRequest {
   readonly requestId: string;
   readonly requestNumber: string;
   readonly provisional: boolean;
+  readonly paused: boolean;
   /** What the partner was last sent or confirmed, and the same before the last amendment. */
   readonly sentTerms: Terms | null;
   readonly earlierTerms: Terms | null;
@@ -81,6 +82,7 @@ export interface PartnerView {
   readonly supportRequestId: string;
   readonly number: string;
   readonly provisional: boolean;
+  readonly paused: boolean;
   readonly changes: Changes | null;
   readonly host?: { readonly urgent: boolean };
   readonly version: number;
@@ -96,7 +98,8 @@ export interface PartnerView {
   readonly ageBand: string;
   readonly gender?: string;
   readonly languages: readonly string[];
-  readonly services: readonly { readonly code: ServiceCode; readonly title: string }[];
+  readonly accompanyingChildren: number;
+  readonly services: readonly { readonly code: ServiceCode; readonly title: string; readonly unassessed?: true }[];
   readonly accessibility: readonly string[];
   readonly excludedPlaces: readonly string[];
   /** null: the authority has not said who pays. */
@@ -130,18 +133,32 @@ function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): 
 /** As people say it to each other. */
 export const numberOf = (requestNumber: string): string => `SR-${requestNumber.padStart(6, '0')}`;
 
+/** During a pause the partner reads the request as it was last sent: what was recorded since may hint at the cause. */
+function asLastSent(request: OfferedRequest): OfferedRequest {
+  const { need, sentTerms } = request;
+  const state = request.confirmation === null ? request.state : 'confirmed';
+  const quiet = { ...request, state, sentTerms: null, earlierTerms: null, arrivalHour: null };
+  if (sentTerms === null) return quiet;
+  const { services: codes, funding, ...terms } = sentTerms;
+  const services = codes.map((code) => need.services.find((each) => each.code === code) ?? { code, reasons: [] });
+  return { ...quiet, funding, asked: codes, need: { ...need, ...terms, services } };
+}
+
 /** The need as a partner reads it. Which of it is told at which moment the policy says (`PARTNER_SEES`); reasons, revision and facts never are. */
-export function partnerView(request: OfferedRequest, label: (code: ServiceCode) => ServiceLabel, today: string): PartnerView {
+export function partnerView(offered: OfferedRequest, label: (code: ServiceCode) => ServiceLabel, today: string): PartnerView {
+  const request = offered.paused ? asLastSent(offered) : offered;
   const { need, asked, confirmation } = request;
   const window = daysWanted(request, today);
   const since = (terms: Terms | null): Changes | null => changesSince(terms, request, (code) => label(code).genderMatters);
   // A confirmation may name services that are no longer needed.
   const isShown = (code: ServiceCode): boolean =>
     request.hasLeft || request.state !== 'confirmed' || need.services.some((each) => each.code === code);
+  const isUnassessed = (code: ServiceCode): boolean => need.services.some((each) => each.code === code && each.unassessed === true);
   return {
     supportRequestId: request.requestId,
     number: numberOf(request.requestNumber),
     provisional: request.provisional,
+    paused: request.paused,
     changes: request.hasLeft ? null : (since(request.sentTerms) ?? since(request.earlierTerms)),
     ...(need.host === undefined ? {} : { host: need.host }),
     version: request.version,
@@ -156,7 +173,8 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     ageBand: need.ageBand,
     ...([...asked, ...request.promised].some((code) => label(code).genderMatters) ? { gender: need.gender } : {}),
     languages: need.languages,
-    services: asked.filter(isShown).map((code) => ({ code, title: label(code).title })),
+    accompanyingChildren: accompanyingChildren(need),
+    services: asked.filter(isShown).map((code) => ({ code, title: label(code).title, ...(isUnassessed(code) && { unassessed: true }) })),
     accessibility: need.accessibility,
     excludedPlaces: need.excludedPlaces,
     funding: request.funding,
@@ -179,6 +197,7 @@ export interface AuthorityView {
   readonly supportRequestId: string;
   readonly number: string;
   readonly provisional: boolean;
+  readonly paused: boolean;
   /** When partners are sent the provisional request, or its waiting changes. */
   readonly notifyAt: string | null;
   readonly caseRef: string;

@@ -30,7 +30,7 @@ export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonl
        support_request_id = excluded.support_request_id, partner_place_id = excluded.partner_place_id,
        by_liaison = excluded.by_liaison, services = excluded.services, rank = excluded.rank, rank_reasons = excluded.rank_reasons,
        state = 'open', decline_reason = NULL, offered_at = excluded.offered_at, answer_due_at = excluded.answer_due_at,
-       due_at = excluded.due_at, reminded_at = NULL, funding = excluded.funding,
+       due_at = excluded.due_at, reminded_at = NULL, funding = excluded.funding, withheld = false,
        open_since = CASE WHEN offer.state IN ('open', 'silent') AND ${SAME_COUNTRY} THEN coalesce(offer.open_since, offer.offered_at) END,
        sent_terms = CASE WHEN offer.state IN ('open', 'silent', 'confirmed') AND ${SAME_COUNTRY} THEN offer.sent_terms END,
        earlier_terms = CASE WHEN offer.state IN ('open', 'silent') AND ${SAME_COUNTRY} THEN offer.earlier_terms END,
@@ -42,11 +42,12 @@ export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonl
   return written.filter(({ isDue }) => isDue).map(({ offerId }) => offerId);
 }
 
-/** The authority has answered a partner's question: its time to answer begins again, unless the request is provisional. */
+/** The authority has answered a partner's question: its time to answer begins again, unless the request is provisional or paused. */
 export async function renewOffer(tx: Tx, offerId: string, due: { readonly dueAt: Date; readonly answerDueAt: Date }): Promise<void> {
   await tx.query(
     `UPDATE offer o SET state = 'open', due_at = $2, answer_due_at = $3, reminded_at = NULL FROM support_request r
-     WHERE o.offer_id = $1 AND o.state IN ('open', 'silent') AND r.support_request_id = o.support_request_id AND NOT r.provisional`,
+     WHERE o.offer_id = $1 AND o.state IN ('open', 'silent') AND r.support_request_id = o.support_request_id AND NOT r.provisional
+       AND o.pause IS NULL`,
     [offerId, due.dueAt, due.answerDueAt],
   );
 }

@@ -6,6 +6,7 @@ import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { SupportOutbox } from './support-outbox.service.js';
 import { answerTimes } from './answer-times.js';
+import type { LetterOptions } from './letter.queries.js';
 import { holdersOf, markInDoubt, shortAfter } from './reaffirmation.queries.js';
 import type { Doubted } from './reaffirmation.queries.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
@@ -35,8 +36,8 @@ export class ReaffirmationService {
   }
 
   /** @param alsoTo offers whose partners are written to anyway: one letter says both */
-  async ask(tx: Tx, doubted: readonly Doubted[], at: Date, alsoTo: readonly string[] = []): Promise<void> {
-    if (doubted.length === 0) return this.cases.write(tx, alsoTo, 'kept', at);
+  async ask(tx: Tx, doubted: readonly Doubted[], at: Date, alsoTo: readonly string[] = [], letter: LetterOptions = {}): Promise<void> {
+    if (doubted.length === 0) return this.cases.write(tx, alsoTo, 'kept', at, letter);
     const cases = await this.cases.lock(tx, [...new Set(doubted.map(({ caseRef }) => caseRef))]);
     const live = doubted.flatMap((each) => {
       const of = cases.get(each.caseRef);
@@ -54,7 +55,7 @@ export class ReaffirmationService {
     // One count lowers many services, and is one letter.
     const news = standing.filter(({ promise, row }) => !promise.inDoubt || row.shortOf === undefined);
     const offers = news.flatMap(({ of, promise }) => of.offers.filter(({ partnerId }) => partnerId === promise.partnerId));
-    await this.cases.write(tx, [...alsoTo, ...offers.map(({ offerId }) => offerId)], 'kept', at);
+    await this.cases.write(tx, [...alsoTo, ...offers.map(({ offerId }) => offerId)], 'kept', at, letter);
   }
 
   private answerBy({ phase }: SupportCase, { state, placeId, validUntil }: ConfirmationRow, at: Date): Date | null {

@@ -13,6 +13,7 @@ import { CaseEffectsService } from './case-effects.service.js';
 import { numberOf } from './offer-view.js';
 import { lockProvisional, markSent, noteReady, restedCases, startDeadlines } from './provisional.queries.js';
 import type { ReadyRevision } from './provisional.queries.js';
+import { requestPaused } from './request-paused.js';
 import { isClosed } from './support-case.js';
 import { SupportCaseService } from './support-case.service.js';
 import { supportRequested } from './support-messages.js';
@@ -41,6 +42,7 @@ export class SendingService {
       if (each === undefined || each.authority !== caller.organisation)
         throw new NotYours('The support request was not found, or you do not have access to it.');
       if (isClosed(each.phase)) throw new Problem('request-closed', 409, 'The return has ended, so its support request cannot be sent.');
+      if (each.paused) throw requestPaused();
       const { caseRef, requestId: supportRequestId } = each;
       await asSystem(tx, () => (each.provisional ? this.sendProvisional(tx, [caseRef]) : this.announce(tx, [caseRef], null)));
       await recordAudit(tx, { action: 'support-request.send', caller, subject: caseRef, detail: { supportRequestId } }, this.clock.now());

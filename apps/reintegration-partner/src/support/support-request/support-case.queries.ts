@@ -1,7 +1,7 @@
 import { LATEST_ARRIVAL_HOURS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
-import { IS_LIVE, isAskedByLiaison, REQUEST_NUMBER } from './support-case.js';
+import { IS_LIVE, IS_PAUSED, isAskedByLiaison, REQUEST_NUMBER } from './support-case.js';
 import type { CasePhase, OfferRow, SupportCase } from './support-case.js';
 
 export interface CaseUpsert {
@@ -13,6 +13,8 @@ export interface CaseUpsert {
   readonly choiceRevision: number;
   readonly choiceDeclined: boolean;
   readonly recordedAt: string;
+  /** The revision, if intake will say whether it is paused; else 0. */
+  readonly revisionToCheck: number;
   readonly requestId: string;
 }
 
@@ -47,17 +49,17 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
     `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, choice_revision, choice_declined, choice_at,
-       revised_at, request_version, support_request_id)
+       revised_at, request_version, support_request_id, revision_to_check)
      SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."choiceRevision", r."choiceDeclined",
-       CASE WHEN r."choiceRevision" > 0 THEN r."recordedAt" END, r."recordedAt", 1, r."requestId"
+       CASE WHEN r."choiceRevision" > 0 THEN r."recordedAt" END, r."recordedAt", 1, r."requestId", r."revisionToCheck"
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer,
-       "choiceRevision" integer, "choiceDeclined" boolean, "recordedAt" timestamptz, "requestId" uuid)
+       "choiceRevision" integer, "choiceDeclined" boolean, "recordedAt" timestamptz, "requestId" uuid, "revisionToCheck" integer)
      -- Of an erased person nothing is kept that arrives late, or again.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
        authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
-       support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision,
+       support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision, revision_to_check = excluded.revision_to_check,
        choice_revision = greatest(coalesce(c.choice_revision, c.revision), excluded.choice_revision),
        choice_declined = CASE WHEN excluded.choice_revision > 0 THEN excluded.choice_declined ELSE c.choice_declined END,
        choice_at = coalesce(excluded.choice_at, c.choice_at),
@@ -191,7 +193,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
   const rows = await tx.query<SupportCase[]>(
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
-       ${REQUEST_NUMBER} AS "requestNumber", r.provisional, coalesce(r.country, (SELECT b.country FROM support_request b
+       ${REQUEST_NUMBER} AS "requestNumber", r.provisional, ${IS_PAUSED} AS paused, coalesce(r.country, (SELECT b.country FROM support_request b
          WHERE b.case_ref = c.case_ref AND b.country IS NOT NULL ORDER BY b.revision DESC LIMIT 1)) AS destination,
        r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
        CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
@@ -209,7 +211,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
         WHERE k.case_ref = c.case_ref AND k.${IS_LIVE}) AS confirmations,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('offerId', o.offer_id, 'partnerId', o.partner_id, 'services', o.services,
            'state', o.state, 'declineReason', o.decline_reason, 'organisation', o.organisation, 'placeId', o.partner_place_id,
-           'byLiaison', o.by_liaison, 'version', o.version, 'reminded', o.reminded_at IS NOT NULL) ORDER BY o.offer_id), '[]')
+           'byLiaison', o.by_liaison, 'version', o.version, 'reminded', o.reminded_at IS NOT NULL, 'pause', o.pause) ORDER BY o.offer_id), '[]')
         FROM offer o WHERE o.case_ref = c.case_ref) AS offers
      FROM support_case c JOIN LATERAL (
        SELECT * FROM support_request r WHERE r.case_ref = c.case_ref ${beforeRevision ? 'AND r.revision < c.revision' : ''}

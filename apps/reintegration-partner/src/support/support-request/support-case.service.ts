@@ -16,6 +16,8 @@ import type { OfferSettled, Plan, Step } from './case-effects.js';
 import { CaseEffectsService } from './case-effects.service.js';
 import { uncoveredServices } from './coverage.js';
 import { insertLetters, letterDue } from './letter.queries.js';
+import type { LetterOptions } from './letter.queries.js';
+import { withholdOffers } from './pause.queries.js';
 import { needFromNow, soughtAbroad, VISITS } from './remaining-need.js';
 import { renewOffer, settleOffers } from './offer.queries.js';
 import { planClosed, planRequest } from './plan-request.js';
@@ -201,11 +203,13 @@ export class SupportCaseService {
   }
 
   /** Writes to the partners of open offers, as far as they can be written to. */
-  async write(tx: Tx, offerIds: readonly string[], kind: LetterKind, at: Date): Promise<void> {
+  async write(tx: Tx, offerIds: readonly string[], kind: LetterKind, at: Date, options: LetterOptions = {}): Promise<void> {
+    if (offerIds.length === 0) return;
     const letters = await asSystem(tx, async () => {
+      if (kind === 'offer' && options.despitePause !== true) await withholdOffers(tx, offerIds);
       // Every letter names the changes so far, so none of them needs another.
       await noteTermsSent(tx, offerIds);
-      return insertLetters(tx, offerIds, kind, at);
+      return insertLetters(tx, offerIds, kind, at, options);
     });
     await this.outbox.add(tx, letters.map(letterDue));
   }

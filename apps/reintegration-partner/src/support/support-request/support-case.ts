@@ -22,6 +22,8 @@ export interface OfferRow extends OfferOnRecord {
   readonly version: number;
   /** AL-09 was raised for it. */
   readonly reminded: boolean;
+  /** `hidden`: the request was paused before this partner was notified, so it cannot see it. */
+  readonly pause: 'shown' | 'hidden' | null;
 }
 
 /**
@@ -96,6 +98,9 @@ export const housesElsewhere = (
   { need, phase }: Pick<SupportCase, 'need' | 'phase'>,
 ): boolean => siteChanged && phase !== 'departed' && need.services.some(({ code }) => isHousing(code) && services.includes(code));
 
+/** In SQL, of `support_case c`. */
+export const IS_PAUSED = `(c.paused AND c.phase <> 'departed')`;
+
 /** In SQL, of `support_request r`: the number that people see. */
 export const REQUEST_NUMBER = 'coalesce(r.shared_number, r.request_number)::text';
 
@@ -114,6 +119,8 @@ export interface SupportCase {
   readonly destination: string | null;
   /** Partners can read and confirm the request, but get no e-mail and no deadline. */
   readonly provisional: boolean;
+  /** A legal bar or a hold may prevent the return: partners get no news and no deadline. */
+  readonly paused: boolean;
   readonly supportLost: boolean;
   /** Every visit was made and found her safe, and nobody has raised a concern. */
   readonly endedWell?: boolean;

@@ -11,22 +11,47 @@ import {
   SupportRequested,
   SupportWithdrawn,
 } from '@safeguard/contracts';
+import type { Audience } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { takeHostStates } from './host-request.queries.js';
 import { numberOf } from './offer-view.js';
+import { pausedAmong } from './pause.queries.js';
 
 /** Consumers take the `caseRef` of these messages for that of a return. */
 const ABOUT_RETURNS = [SupportRequested, SupportConfirmed, SupportDeclined, SupportLapsed, SupportWithdrawn, PartnerBarred];
 
 const isAboutReturn = (message: object): message is { readonly caseRef: string } => ABOUT_RETURNS.some((type) => message instanceof type);
 
+const isPartners = ({ role }: Audience): boolean => role.startsWith('partner-');
+
+/** An order to stop tracing a family (AL-15) protects the person, and is given during a pause too. */
+const isSilencedByPause = (message: object): message is AttentionRaised =>
+  message instanceof AttentionRaised && message.code !== 'AL-15' && message.audience.some(isPartners);
+
+const addressed = (alert: AttentionRaised, audience: readonly Audience[]): object[] =>
+  audience.length === 0 ? [] : [Object.assign(new AttentionRaised(), alert, { audience })];
+
+/** Alerts about a paused request go to the authority only. */
+async function withoutPaused(tx: Tx, messages: readonly object[]): Promise<readonly object[]> {
+  const caseRefs = messages.filter(isSilencedByPause).flatMap(({ caseRef }) => caseRef ?? []);
+  if (caseRefs.length === 0) return messages;
+  const paused = await asSystem(tx, () => pausedAmong(tx, caseRefs));
+  return messages.flatMap((message) =>
+    isSilencedByPause(message) && paused.includes(message.caseRef ?? '')
+      ? addressed(
+          message,
+          message.audience.filter((each) => !isPartners(each)),
+        )
+      : [message],
+  );
+}
+
 /** An alert about a host request goes to partners only. */
 function forPartners(message: object): object[] {
   if (!(message instanceof AttentionRaised) || message.authority !== HOST_AUTHORITY) return [message];
-  const audience = message.audience.filter(({ role }) => role.startsWith('partner-'));
-  return audience.length === 0 ? [] : [Object.assign(new AttentionRaised(), message, { audience })];
+  return addressed(message, message.audience.filter(isPartners));
 }
 
 /**
@@ -42,7 +67,7 @@ export class SupportOutbox {
     const states = caseRefs.length === 0 ? [] : await asSystem(tx, () => takeHostStates(tx, caseRefs));
     const isReplaced = (message: object): boolean => isAboutReturn(message) && states.some(({ caseRef }) => caseRef === message.caseRef);
     await this.outbox.add(tx, [
-      ...messages.filter((message) => !isReplaced(message)).flatMap(forPartners),
+      ...(await withoutPaused(tx, messages)).filter((message) => !isReplaced(message)).flatMap(forPartners),
       ...states.map(({ requestNumber, ...state }) => messageOf(HostSupportChanged, { ...state, number: numberOf(requestNumber) })),
     ]);
   }

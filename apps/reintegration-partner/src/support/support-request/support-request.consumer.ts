@@ -1,9 +1,10 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { ReturnRevised, ReturnStatusChanged, ReturnSubmitted } from '@safeguard/contracts';
+import { ReturnRevised, ReturnStatusChanged, ReturnSubmitted, ReturnSupportChecked } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
+import { PauseService } from '../pause/pause.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import { IntakeFactsService } from './intake-facts.service.js';
 import { SendingService } from './sending.service.js';
@@ -11,12 +12,15 @@ import { SendingService } from './sending.service.js';
 /** Nothing is missing in these states, except perhaps support. */
 const READY: readonly ReturnState[] = ['awaiting-support', 'ready-for-decision', 'approved'];
 
+const isLater = (event: { readonly version: number }, than: { readonly version: number }): boolean => event.version > than.version;
+
 @Controller()
 export class SupportRequestConsumer {
   constructor(
     private readonly inbox: Inbox,
     private readonly facts: IntakeFactsService,
     private readonly sending: SendingService,
+    private readonly pauses: PauseService,
   ) {}
 
   @EventPattern<string>(ReturnSubmitted.type)
@@ -27,13 +31,21 @@ export class SupportRequestConsumer {
   @EventPattern<string>(ReturnStatusChanged.type)
   async onStatusChanged(@Payload() batch: Received<ReturnStatusChanged>[]): Promise<void> {
     await this.inbox.batch(
-      batch.filter(({ data }) => READY.includes(data.to)),
-      (tx, fresh) =>
-        this.sending.sendReady(
-          tx,
-          newestOfEachCase(fresh, (event, than) => event.version > than.version),
-        ),
+      batch.filter(({ data }) => READY.includes(data.to) || data.supportPaused !== undefined),
+      async (tx, fresh) => {
+        const checks = fresh.flatMap(({ caseRef, authority, revision, version, supportPaused }) =>
+          supportPaused === undefined ? [] : [{ caseRef, authority, revision, version, supportPaused }],
+        );
+        if (checks.length > 0) await this.pauses.follow(tx, newestOfEachCase(checks, isLater));
+        const ready = fresh.filter(({ to }) => READY.includes(to));
+        if (ready.length > 0) await this.sending.sendReady(tx, newestOfEachCase(ready, isLater));
+      },
     );
+  }
+
+  @EventPattern<string>(ReturnSupportChecked.type)
+  async onSupportChecked(@Payload() batch: Received<ReturnSupportChecked>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.pauses.follow(tx, newestOfEachCase(fresh, isLater)));
   }
 
   @EventPattern<string>(ReturnRevised.type)

@@ -40,7 +40,7 @@ export class SupportRequestController {
   @Allows('support-request.send')
   @Idempotent()
   @ApiOkResponse({ type: SentRequestDto })
-  @ApiProblems('not-found', 'request-closed')
+  @ApiProblems('not-found', 'request-closed', 'request-paused')
   send(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<SentRequestDto> {
     return this.sending.sendNow(caller, id);
   }

@@ -12,7 +12,7 @@ export class SupportRequestPageDto extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() open?: boolean;
   /** Partners only: whose person is on the way to them, or should have arrived; by when they arrive. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() arriving?: boolean;
-  /** `false` leaves out provisional requests that the partner has not confirmed: with `open`, its to-do list. Partners only. */
+  /** `false` leaves out provisional and paused requests that the partner has not confirmed: with `open`, its to-do list. Partners only. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() provisional?: boolean;
   /** Authorities and monitors only: `true` lists only the current amendment of each return. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() current?: boolean;
@@ -28,6 +28,8 @@ export class WhoseRequestDto {
 class LabelledServiceDto {
   @ApiProperty({ enum: SERVICE_CODES }) code!: ServiceCode;
   @ApiProperty() title!: string;
+  /** Requested as a precaution: the need is not assessed yet. */
+  @ApiPropertyOptional() unassessed?: boolean;
 }
 
 class SpanDto {
@@ -129,6 +131,8 @@ export class OfferedRequestDto {
   @ApiProperty({ example: 'SR-000123' }) number!: string;
   /** Needs are still being assessed. It can be confirmed, but `answerBy` does not apply yet. */
   @ApiProperty() provisional!: boolean;
+  /** The request is on hold: `answerBy` does not apply, and it can only be declined or withdrawn from. Confirmations stay. */
+  @ApiProperty() paused!: boolean;
   /** Partners only: the difference from what the partner was sent before, or confirmed; null: none. */
   @ApiPropertyOptional({ nullable: true, type: RequestChangesDto }) changes?: RequestChangesDto | null;
   /** Authorities and monitors only: when partners are sent the provisional request or its waiting changes; null: nothing waits. */
@@ -147,6 +151,8 @@ export class OfferedRequestDto {
   @ApiProperty({ nullable: true, type: SpanDto }) plannedWeeks!: SpanDto | null;
   @ApiProperty({ enum: ['adult', 'child', 'unknown'] }) ageBand!: string;
   @ApiPropertyOptional() gender?: string;
+  /** Partners only: children who travel with the person. */
+  @ApiPropertyOptional() accompanyingChildren?: number;
   @ApiProperty({ isArray: true, type: String }) languages!: string[];
   @ApiProperty({ isArray: true, type: LabelledServiceDto }) services!: LabelledServiceDto[];
   @ApiProperty({ isArray: true, type: String }) accessibility!: string[];

@@ -2,7 +2,7 @@ import { NIL_UUID } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../arrival-time/arrival-time.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
-import { DOUBT, GOES_ON, IS_LIVE, REQUEST_NUMBER } from './support-case.js';
+import { DOUBT, GOES_ON, IS_LIVE, IS_PAUSED, REQUEST_NUMBER } from './support-case.js';
 import { NEED } from './support-case.queries.js';
 
 /** Somebody is on the way, or did not come; the condition of an index too. */
@@ -26,7 +26,7 @@ const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation
 const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', NOT k.in_doubt, k.reaffirm_by, k.lead DESC, k.confirmation_id`;
 
 const OFFERED = `SELECT r.support_request_id AS "requestId", ${REQUEST_NUMBER} AS "requestNumber", r.version, r.case_ref AS "caseRef",
-    r.provisional, o.sent_terms AS "sentTerms", o.earlier_terms AS "earlierTerms",
+    r.provisional, o.pause IS NOT NULL AS paused, o.sent_terms AS "sentTerms", o.earlier_terms AS "earlierTerms",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
     ARRAY(SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}) AS promised,
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
@@ -55,22 +55,22 @@ interface Which {
   readonly organisation: string | null;
   readonly open: boolean;
   readonly arriving: boolean;
-  /** Leaves out unanswered provisional requests. */
+  /** Leaves out unanswered requests that are provisional or paused. */
   readonly sentOnly?: boolean;
   readonly caseRef: string | null;
 }
 
 const OPEN = `o.state IN ('open', 'silent')`;
-/** Only a provisional request has an open offer without a deadline. */
-const OPEN_AND_SENT = `${OPEN} AND (o.state = 'silent' OR o.due_at IS NOT NULL)`;
+/** An open offer without a deadline is provisional, or not sent yet. */
+const OPEN_AND_SENT = `${OPEN} AND o.pause IS NULL AND (o.state = 'silent' OR o.due_at IS NOT NULL)`;
 const PROMISED = `o.state = 'confirmed'`;
 /** What was told by telephone waits for the call-back of another liaison, and what was moved or is in doubt for the partner's word. */
-const AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k
+const AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id
     AND (k.state IN ('awaiting-call-back', 'moved') OR (k.state = 'standing' AND k.in_doubt)))`;
 
 /** An hour of arrival waits for the word of whoever leads, or for its call-back; a changed one also while the person is on the way. */
-const HOUR_AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
+const HOUR_AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing' AND h.arrives_at IS NOT NULL
     AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back')
     AND (NOT has_departed(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
@@ -134,9 +134,10 @@ export type AuthorityRow = Omit<AuthorityView, 'number'> & { readonly requestNum
 
 const OF_AUTHORITY = `SELECT r.support_request_id AS "supportRequestId", r.case_ref AS "caseRef", r.revision, r.version,
     ${REQUEST_NUMBER} AS "requestNumber", r.provisional,
+    EXISTS (SELECT FROM support_case c WHERE c.case_ref = r.case_ref AND ${IS_PAUSED} AND c.phase NOT IN ('refused', 'withdrawn')) AS paused,
     (SELECT coalesce(c.send_at, (SELECT min(o.notify_at) FROM offer o WHERE o.case_ref = c.case_ref AND o.state IN ('open', 'confirmed')))
       FROM support_case c WHERE c.case_ref = r.case_ref AND c.support_request_id = r.support_request_id
-        AND c.phase NOT IN ('refused', 'withdrawn')) AS "notifyAt",
+        AND c.phase NOT IN ('refused', 'withdrawn') AND NOT ${IS_PAUSED}) AS "notifyAt",
     ${IS_CURRENT} AS current, r.country, r.region,
     CASE WHEN r.earliest IS NULL THEN NULL ELSE jsonb_build_object('earliest', r.earliest, 'latest', r.latest) END AS "travelWindow",
     r.services, r.partners_asked AS "partnersAsked", r.nobody_for AS "nobodyFor", r.created_at AS "createdAt"

@@ -247,6 +247,7 @@ test('what a partner sees holds no fact, no reason and no case reference before 
     expect(Object.keys(item ?? {}).sort()).toEqual(
       [
         'accessibility',
+        'accompanyingChildren',
         'ageBand',
         'answerBy',
         'changes',
@@ -259,6 +260,7 @@ test('what a partner sees holds no fact, no reason and no case reference before 
         'offeredAt',
         'partnerId',
         'partnerName',
+        'paused',
         'plannedWeeks',
         'provisional',
         'region',

@@ -17,7 +17,7 @@ export class NoteController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiCreatedResponse({ type: NoteView })
-  @ApiProblems('not-found', 'already-covered', 'too-many-open', 'host-request')
+  @ApiProblems('not-found', 'already-covered', 'too-many-open', 'host-request', 'request-paused')
   ask(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: QuestionDto): Promise<NoteView> {
     return this.notes.ask(caller, id, dto);
   }
@@ -27,7 +27,7 @@ export class NoteController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiCreatedResponse({ type: NoteView })
-  @ApiProblems('not-found', 'already-covered', 'too-many-open', 'host-request', 'request-superseded')
+  @ApiProblems('not-found', 'already-covered', 'too-many-open', 'host-request', 'request-superseded', 'request-paused')
   propose(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
     return this.notes.propose(caller, id, dto);
   }

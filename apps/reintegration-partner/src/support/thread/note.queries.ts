@@ -130,7 +130,7 @@ export function honourable(tx: Tx, today: string, { limit, except }: Portion): P
        JOIN support_request seen ON seen.support_request_id = n.support_request_id,
        LATERAL (SELECT r.earliest >= n.covers_from AND r.latest <= n.covers_to AND r.persons <= n.persons AS fits,
          o.state NOT IN ('open', 'silent') OR n.covers_to < $1 AS past) now
-     WHERE n.state = 'accepted' AND (now.fits OR now.past) AND n.case_ref <> ALL ($3)
+     WHERE n.state = 'accepted' AND o.pause IS NULL AND (now.fits OR now.past) AND n.case_ref <> ALL ($3)
      ORDER BY n.asked_at LIMIT $2`,
     [today, limit, except],
   );

@@ -12,6 +12,7 @@ import { refuseSuperseded } from '../confirmation/requested-case.service.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
 import { answering, checkDays } from '../confirmation/on-behalf.service.js';
 import { isAnswerable } from '../support-request/plan-request.js';
+import { requestPaused } from '../support-request/request-paused.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, attentionRaised, noteKey } from '../support-request/support-messages.js';
@@ -62,6 +63,7 @@ export class NoteService {
       const at = this.clock.now();
       const offer = each === undefined ? null : answerableOffer(each.offers, whose);
       if (each === undefined || offer === null) throw notFound();
+      if (each.paused) throw requestPaused();
       if (!isAnswerable(offer)) throw new Problem('already-covered', 409, 'This partner has already answered the request.');
       if (each.need.host !== undefined)
         throw new Problem(

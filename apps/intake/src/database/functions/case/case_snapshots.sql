@@ -10,7 +10,8 @@ RETURNS TABLE (return_id uuid, case_ref uuid, organisation text, party_id uuid, 
   review_id uuid, review_version integer, review_as_of double precision, review_valid_until double precision, outcome_digest text,
   destination_level text, individual_level text, overall_level text, factors text, child boolean, safeguards jsonb,
   support_request_id uuid, required_services text, partners_asked integer, declined_by_partners text, confirmations json, orders text,
-  acts json, stated_facts json, stated_dangers text, has_unverified boolean, corrects_danger boolean)
+  acts json, stated_facts json, stated_dangers text, has_unverified boolean, corrects_danger boolean,
+  support_paused boolean, support_checked_revision integer)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan SET enable_mergejoin = off AS
   $$
 #variable_conflict use_column
@@ -134,7 +135,8 @@ BEGIN
             SELECT FROM risk_review x
             WHERE x.return_id = p.return_id AND x.revision >= (a.payload ->> 'revision')::int AND x.revision < p.revision
           )
-      )
+      ),
+      p.support_paused, p.support_checked_revision
     FROM planned_return p
       LEFT JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       LEFT JOIN LATERAL (

@@ -1,0 +1,55 @@
+import { ReturnStatusChanged, ReturnSupportChecked } from '@safeguard/contracts';
+import { NOW, readyCase } from '../../../test/standing.js';
+import { clearance } from '../clearance/clearance.js';
+import type { CaseSnapshot } from './case-snapshot.js';
+import { deriveState } from './return-state.js';
+import { stateChange } from './state-change.js';
+import { checkSupport } from './support-pause.js';
+
+const isPaused = (snapshot: CaseSnapshot) => checkSupport(snapshot, clearance(snapshot, NOW))?.isPaused;
+function withOpen(code: string, standing: string, barGrounds: string[] = []): CaseSnapshot {
+  const { review, current } = readyCase();
+  const open = [{ code, effect: code === 'SG-14' ? 'blocks' : 'absolute-bar', standing }];
+  const safeguards = { ...review!.safeguards, open } as NonNullable<typeof review>['safeguards'];
+  return readyCase({ review: { ...review!, safeguards }, current: { ...current!, barGrounds } });
+}
+
+test.each([
+  ['SG-01', 'adverse', [], true],
+  ['SG-01', 'unanswered', [], false],
+  ['SG-20', 'pending', [], true],
+  ['SG-20', 'unanswered', ['SG-20'], true],
+  ['SG-29', 'pending', [], false],
+  ['SG-28', 'unanswered', ['SG-28'], false],
+  ['SG-28', 'adverse', ['SG-28'], true],
+  ['SG-32', 'pending', [], false],
+  ['SG-32', 'adverse', [], true],
+  ['SG-34', 'adverse', [], false],
+  ['SG-14', 'unanswered', [], false],
+  ['SG-14', 'adverse', [], true],
+])('%s, %s, with stated grounds %j: paused is %s', (code, standing, grounds, expected) => {
+  expect(isPaused(withOpen(code, standing, grounds))).toBe(expected);
+});
+
+test('holds pause without waiting for the review, except doubted partner evidence, and nothing pauses after departure', () => {
+  for (const halt of ['stop', 'referral', 'authority', 'destination'] as const)
+    expect(isPaused(readyCase({ halts: [halt], review: null }))).toBe(true);
+  expect(isPaused(readyCase({ halts: ['papers-in-doubt'] }))).toBe(false);
+  expect(isPaused(readyCase({ review: null }))).toBeUndefined();
+  const departure = { departureId: 'd', outside: true, departedAt: NOW, scheduledArrivalAt: null, recordedAt: NOW };
+  expect(isPaused({ ...withOpen('SG-01', 'adverse'), halts: ['stop'], departure })).toBe(false);
+});
+
+test('a pause is announced once, also if the state stays the same, and outlasts the wait for a new review', () => {
+  const change = (snapshot: CaseSnapshot, isPaused: boolean, announcedState = deriveState(snapshot, NOW).state) => {
+    const stored = { ...snapshot.stored, announcedState, support: { isPaused, revision: snapshot.revision } };
+    return stateChange({ ...snapshot, stored }, deriveState(snapshot, NOW), NOW);
+  };
+  const checks = ({ messages }: { messages: readonly object[] }) => messages.filter((each) => each instanceof ReturnSupportChecked);
+  expect(checks(change(withOpen('SG-01', 'adverse'), false))).toMatchObject([{ supportPaused: true }]);
+  expect(checks(change(withOpen('SG-01', 'adverse'), true))).toEqual([]);
+  expect(checks(change(withOpen('SG-01', 'unanswered'), true))).toMatchObject([{ supportPaused: false }]);
+  const revised = change(readyCase({ review: null }), true, 'blocked');
+  expect(revised.support.isPaused).toBe(true);
+  expect(revised.messages.find((each) => each instanceof ReturnStatusChanged)?.supportPaused).toBeUndefined();
+});

@@ -1,0 +1,4 @@
+-- What intake last announced about pausing a return's support request.
+ALTER TABLE planned_return
+  ADD COLUMN support_paused boolean NOT NULL DEFAULT false,
+  ADD COLUMN support_checked_revision integer NOT NULL DEFAULT 0;

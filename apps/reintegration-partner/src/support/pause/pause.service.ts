@@ -1,0 +1,109 @@
+import { Injectable } from '@nestjs/common';
+import { Outbox } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { PartnerDirectory } from '../../matching/partner-directory.service.js';
+import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
+import { CaseEffectsService } from '../support-request/case-effects.service.js';
+import {
+  extendReaffirmations,
+  pauseOffers,
+  recordChecks,
+  releasableOffers,
+  releaseOffers,
+  resumeOffers,
+} from '../support-request/pause.queries.js';
+import type { PauseCheck, ResumedOffer } from '../support-request/pause.queries.js';
+import { ReaffirmationService } from '../support-request/reaffirmation.service.js';
+import { SupportCaseService } from '../support-request/support-case.service.js';
+import { silenceOver } from '../support-request/support-messages.js';
+
+const idsOf = (offers: readonly { readonly offerId: string }[]): string[] => offers.map(({ offerId }) => offerId);
+
+/** Pauses and resumes support requests as intake says (docs/concepts/support.md#pause). This service never learns the cause. */
+@Injectable()
+export class PauseService {
+  constructor(
+    private readonly cases: SupportCaseService,
+    private readonly effects: CaseEffectsService,
+    private readonly doubts: ReaffirmationService,
+    private readonly hours: ArrivalTimeService,
+    private readonly directory: PartnerDirectory,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Takes at most one check for each case. */
+  async follow(tx: Tx, checks: readonly PauseCheck[]): Promise<void> {
+    const changed = await recordChecks(tx, checks);
+    const casesThatAre = (paused: boolean): string[] => changed.filter(({ isPaused }) => isPaused === paused).map(({ caseRef }) => caseRef);
+    await this.pause(tx, casesThatAre(true));
+    await this.resume(tx, casesThatAre(false));
+  }
+
+  /** Under the lock of the cases. Skips those that are not paused. */
+  async pause(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    const offers = await pauseOffers(tx, caseRefs);
+    if (offers.length === 0) return;
+    const at = this.clock.now();
+    const news = offers.filter(({ isNews }) => isNews);
+    await this.cases.write(tx, idsOf(news.filter((offer) => offer.hasConfirmation)), 'kept', at, { despitePause: true });
+    await this.cases.write(tx, idsOf(news.filter((offer) => !offer.hasConfirmation)), 'offer', at, { despitePause: true });
+    await this.outbox.add(
+      tx,
+      offers.filter(({ wasReminded }) => wasReminded).flatMap(({ offerId }) => silenceOver(offerId, at)),
+    );
+  }
+
+  /** For a departure: ends the pause, and returns the offers whose partners knew of it. Call `sendWithheld` once the case is planned. */
+  async endQuietly(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
+    return idsOf((await resumeOffers(tx, caseRefs)).filter(({ wasShown }) => wasShown));
+  }
+
+  /** Sends the offers that waited for intake's check or for the end of a pause. */
+  async sendWithheld(tx: Tx, caseRefs: readonly string[], afterPause: readonly string[] = []): Promise<void> {
+    const offers = caseRefs.length === 0 ? [] : await releasableOffers(tx, caseRefs);
+    if (offers.length === 0) return;
+    const at = this.clock.now();
+    await this.directory.refresh(tx, []);
+    const timesAt = this.effects.answerTimesOf(at);
+    await releaseOffers(
+      tx,
+      offers.map(({ offerId, placeId }) => ({ offerId, ...timesAt(placeId) })),
+    );
+    await this.cases.write(
+      tx,
+      idsOf(offers).filter((id) => afterPause.includes(id)),
+      'offer',
+      at,
+      { endsPause: true },
+    );
+    await this.cases.write(
+      tx,
+      idsOf(offers).filter((id) => !afterPause.includes(id)),
+      'offer',
+      at,
+    );
+  }
+
+  private async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    const known = (await resumeOffers(tx, caseRefs)).filter(({ wasShown }) => wasShown);
+    await this.sendWithheld(tx, caseRefs, idsOf(known));
+    if (known.length > 0) await this.resumeConfirmations(tx, known);
+  }
+
+  /** Partners that confirmed hear that the pause is over, and are asked whatever fell due during it. */
+  private async resumeConfirmations(tx: Tx, offers: readonly ResumedOffer[]): Promise<void> {
+    const at = this.clock.now();
+    const caseRefs = [...new Set(offers.map(({ caseRef }) => caseRef))];
+    await this.directory.refresh(tx, []);
+    const timesAt = this.effects.answerTimesOf(at);
+    const confirmations = [...(await this.cases.read(tx, caseRefs)).values()].flatMap((each) => each.confirmations);
+    const deadlines = confirmations.map(({ confirmationId, placeId }) => ({ confirmationId, answerDueAt: timesAt(placeId).answerDueAt }));
+    const awaited = await extendReaffirmations(tx, deadlines, at);
+    // The new deadline may lie after the first day of travel, so the confirmation is put in doubt: nobody leaves on it unanswered.
+    const doubted = awaited.filter(({ isStanding }) => isStanding).map(({ caseRef, confirmationId }) => ({ caseRef, confirmationId }));
+    await this.doubts.ask(tx, doubted, at, idsOf(offers), { endsPause: true });
+    await this.hours.askLeads(tx, caseRefs, at);
+  }
+}
