@@ -1,18 +1,32 @@
 import { totalmem } from 'node:os';
+import { FOLDERS, projectOf, PROJECTS, specFiles } from './test/runner/projects.mjs';
 
-// One configuration for unit, integration, end-to-end and fault tests; `npm test` picks by path.
-export default {
+const SHARED = {
   testEnvironment: '<rootDir>/test/runner/environment.mjs',
-  roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/test', '<rootDir>/deploy'],
-  testMatch: ['**/*.spec.ts', '**/*.e2e-spec.ts'],
-  // `*.full.spec.ts` files run in `npm run test:full` only.
-  testPathIgnorePatterns: process.env.TEST_FULL === '1' ? [] : ['\\.full\\.(e2e-)?spec\\.ts$'],
-  testSequencer: '<rootDir>/test/runner/sequencer.mjs',
+  roots: FOLDERS.map((folder) => `<rootDir>/${folder}`),
   transform: {},
   runtime: '<rootDir>/test/runner/runtime.mjs',
   setupFiles: ['reflect-metadata', '<rootDir>/test/runner/seed.mjs', '<rootDir>/test/runner/deprecations.mjs'],
-  globalSetup: '<rootDir>/test/runner/global-setup.mjs',
-  globalTeardown: '<rootDir>/test/runner/global-teardown.mjs',
+};
+/** Jest runs these once, and only if it has selected a file of a project that names them. */
+const SERVERS = { globalSetup: '<rootDir>/test/runner/global-setup.mjs', globalTeardown: '<rootDir>/test/runner/global-teardown.mjs' };
+
+const files = specFiles();
+const project = (name) => ({
+  ...SHARED,
+  ...(name === 'unit' ? {} : SERVERS),
+  displayName: name,
+  testRegex: `/(${files
+    .filter((file) => projectOf(file) === name)
+    .join('|')
+    .replaceAll('.', '\\.')})$`,
+});
+/** `--testMatch` names a script that is no spec file, such as the one that takes the manual's screenshots. */
+const runsScript = process.argv.some((argument) => argument.startsWith('--testMatch'));
+
+export default {
+  ...(runsScript ? { ...SHARED, ...SERVERS } : { projects: PROJECTS.map(project) }),
+  testSequencer: '<rootDir>/test/runner/sequencer.mjs',
   maxWorkers: 4, // on two cores: they often wait for database and broker, and three left a twelfth of the time unused
   // What a file leaves in memory stays with the worker: it is renewed before four of them fill a small machine.
   workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 16), 2e9)),

@@ -1,12 +1,15 @@
 /**
- * `npm test`: everything a change must hold, from a bare clone. `npm test -- <jest arguments>` runs only those tests;
- * TEST_FULL=1 (`npm run test:full`) adds the exhaustive tests. See docs/development/testing.md.
+ * `npm test`: the static checks and the everyday tests, from a bare clone. `npm test -- <jest arguments>` runs only those tests,
+ * `--quick` what a change touches, and TEST_FULL=1 adds the exhaustive tests. See docs/development/testing.md.
  */
 import './build/check-node.mjs';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
+import { changedFiles, quickSpecs } from '../../test/runner/changes.mjs';
+import { inRepository, projectOf, PROJECTS, specFiles } from '../../test/runner/projects.mjs';
 import { chromium } from './servers/chromium.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
 import { postgresPrograms } from './servers/postgres-programs.mjs';
@@ -22,15 +25,22 @@ const NEED_THE_BUILD = [
   ['Dead code', bin('knip/bin/knip.js'), []],
 ];
 
-/** Everything that needs no running system, longest first. One checker each: several work out the same types again. */
-const CHECKS = [
-  ['Lint', bin('eslint/bin/eslint.js'), ['.', '--max-warnings', '1000', '--quiet']],
-  ['Lint with types', bin('oxlint/bin/oxlint'), ['--quiet']],
-  ['Types', bin('typescript7/bin/tsc'), ['-p', 'tsconfig.source.json', '--checkers', '1']],
-  ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console/tsconfig.source.json', '--checkers', '1']],
-  ...NEED_THE_BUILD,
-  ['Format', bin('oxfmt/bin/oxfmt'), ['--check']],
+const lint = (paths) => [
+  ['Lint', bin('eslint/bin/eslint.js'), [...paths, '--max-warnings', '1000', '--quiet', '--no-warn-ignored']],
+  ['Lint with types', bin('oxlint/bin/oxlint'), [...paths, '--quiet', '--no-error-on-unmatched-pattern']],
 ];
+/** One checker each: several work out the same types again. */
+const TYPES = ['Types', bin('typescript7/bin/tsc'), ['-p', 'tsconfig.source.json', '--checkers', '1']];
+const CONSOLE_TYPES = ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console/tsconfig.source.json', '--checkers', '1']];
+
+/** Everything that needs no running system, longest first. */
+const CHECKS = [...lint(['.']), TYPES, CONSOLE_TYPES, ...NEED_THE_BUILD, ['Format', bin('oxfmt/bin/oxfmt'), ['--check']]];
+
+function quickChecks(changed) {
+  const code = changed.filter((file) => /\.(m?ts|tsx|mjs)$/.test(file) && existsSync(join(REPOSITORY, file)));
+  const touchesConsole = changed.some((file) => /^(apps\/console|libs\/contracts)\//.test(file));
+  return [TYPES, ...(touchesConsole ? [CONSOLE_TYPES] : []), ...(code.length > 0 ? lint(code) : [])];
+}
 
 /** Beside the clone and not in it. */
 const PUBLISHERS_FILES = join(REPOSITORY, '../shared/data');
@@ -59,8 +69,8 @@ async function check([title, program, args]) {
 }
 
 /** Two at a time, the build being one of them. Not beside the tests: a system under test uses processor time even while it waits. */
-async function runChecks(building) {
-  const waiting = [...CHECKS];
+async function runChecks(checks, building) {
+  const waiting = [...checks];
   let failed = 0;
   const oneAfterAnother = async () => {
     while (waiting.length > 0 && !stopped) {
@@ -92,11 +102,23 @@ function askedFor(files, args) {
 /** Where the time goes: the first place to look when a run grows too long. */
 function slowest(files) {
   const times = files.map(({ name, startTime, endTime }) => ({
-    file: relative(REPOSITORY, name),
+    file: inRepository(name),
     taken: Math.round((endTime - startTime) / 1000),
   }));
   const longest = times.sort((one, other) => other.taken - one.taken).slice(0, 8);
   return longest.map(({ file, taken }) => `${file} ${taken} s`).join(', ');
+}
+
+/** Start-up is the time of a file outside its tests: loading, and starting and stopping what it tests. */
+function timesByProject(files) {
+  const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
+  return PROJECTS.flatMap((project) => {
+    const own = files.filter(({ name }) => projectOf(inRepository(name)) === project);
+    const total = sum(own.map(({ startTime, endTime }) => endTime - startTime));
+    const inTests = sum(own.flatMap(({ assertionResults }) => assertionResults.map(({ duration }) => duration ?? 0)));
+    const startUp = Math.round(100 * (1 - inTests / total));
+    return total === 0 ? [] : [`${project} ${own.length} files ${Math.round(total / 1000)} s (start-up ${startUp} %)`];
+  }).join(', ');
 }
 
 /** Runs jest; what became of each file, or undefined when it did not get as far as that (it said why). */
@@ -134,7 +156,7 @@ async function jest(args) {
 async function runTests(args) {
   const files = await jest(args);
   if (!files) return { passed: 0, failed: 1 };
-  if (args.length === 0) say(`\nLongest: ${slowest(files)}`);
+  if (files.length > 20) say(`\nSummed over workers: ${timesByProject(files)}\nLongest: ${slowest(files)}`);
   return verdict(askedFor(files, args));
 }
 
@@ -144,19 +166,47 @@ function fetchProgramsMeanwhile() {
   return Promise.allSettled([chromium(), TEST_DATABASE_URL || postgresPrograms(tmpdir()), TEST_AMQP_URL || brokerPrograms()]);
 }
 
+/** Whether Jest selects a system test by these arguments. If it refuses them, the run itself says why. */
+function selectsSystemTest(args) {
+  try {
+    const listing = [bin('jest/bin/jest.js'), '--listTests', '--json', ...args];
+    const listed = execFileSync(process.execPath, listing, { cwd: REPOSITORY, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+    return JSON.parse(listed.slice(listed.indexOf('['))).some((file) => projectOf(inRepository(file)) === 'system');
+  } catch {
+    return false;
+  }
+}
+
+/** The checks, Jest's arguments and the need for a build, for the command's arguments. */
+function plan(args) {
+  if (args.length === 0) return { checks: CHECKS, jestArgs: [], needsBuild: true };
+  if (args[0] !== '--quick') return { checks: [], jestArgs: args, needsBuild: selectsSystemTest(args) };
+  const changed = args.length > 1 ? args.slice(1) : changedFiles();
+  return { checks: quickChecks(changed), jestArgs: ['--runTestsByPath', ...quickSpecs(changed, specFiles())], needsBuild: false };
+}
+
+/** Each full run draws other random cases, which can be repeated. */
+function chooseSeed() {
+  if (process.env.TEST_FULL !== '1' || process.env.TEST_SEED) return;
+  process.env.TEST_SEED = String(randomInt(2 ** 31));
+  say(`Random cases are drawn by seed ${process.env.TEST_SEED}: TEST_SEED=${process.env.TEST_SEED} draws them again.`);
+}
+
 async function main(args) {
   const began = Date.now();
+  chooseSeed();
   const fetching = args.length === 0 ? fetchProgramsMeanwhile() : undefined;
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
-  const building = buildIsCurrent() ? Promise.resolve() : step('Building', () => build()); // fault tests kill real processes
-  const failedChecks = args.length === 0 ? await runChecks(building) : 0;
+  const { checks, jestArgs, needsBuild } = plan(args);
+  const building = !needsBuild || buildIsCurrent() ? Promise.resolve() : step('Building', () => build());
+  const failedChecks = await runChecks(checks, building);
   await building;
   await step('Fetching database, broker and browser', () => fetching);
   if (stopped) return 130;
-  const { passed, failed } = await runTests(args);
+  const { passed, failed } = await runTests(jestArgs);
   if (stopped) return 130;
   if (!existsSync(PUBLISHERS_FILES)) say(`${paint(33, '!')} ${NO_FILES}`);
-  say(`\nAfter ${seconds(began)}${failedChecks > 0 ? `, ${failedChecks} of ${CHECKS.length} checks failed (above)` : ''}:`);
+  say(`\nAfter ${seconds(began)}${failedChecks > 0 ? `, ${failedChecks} of ${checks.length} checks failed (above)` : ''}:`);
   say(`${passed} passed, ${failed + failedChecks} failed`);
   return failed + failedChecks === 0 && passed > 0 ? 0 : 1;
 }

@@ -2,14 +2,12 @@
  * One PostgreSQL and one RabbitMQ for the whole test run, side by side, in a folder that goes with it. With
  * TEST_DATABASE_URL (a superuser) and TEST_AMQP_URL set, those are used and left alone.
  */
-import { randomInt } from 'node:crypto';
 import { chmodSync, mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
 
-const USUAL_SEED = 11;
 const IN_MEMORY = '/dev/shm';
 /** In bytes; the write-ahead log alone may take a gigabyte. */
 const ROOM_NEEDED = 4e9;
@@ -19,15 +17,6 @@ const ROOM_NEEDED = 4e9;
  * The full run, fault tests and benchmarks leave it the choice, as an installation does.
  */
 const PLANS = process.env.TEST_FULL === '1' ? {} : { plan_cache_mode: 'force_generic_plan', autovacuum: 'off', jit: 'off' };
-
-/** Of random cases: the same few in everybody's run, others in each full one, which can be repeated. */
-function chooseSeed() {
-  if (process.env.TEST_SEED) return;
-  const isFull = process.env.TEST_FULL === '1';
-  const seed = isFull ? randomInt(2 ** 31) : USUAL_SEED;
-  process.env.TEST_SEED = String(seed);
-  if (isFull) process.stderr.write(`Random cases are drawn by seed ${seed}: TEST_SEED=${seed} draws them again.\n`);
-}
 
 /** Hundreds of databases and thousands of queues come and go in a run: in memory where there is plenty of it. */
 function throwAwayPlace() {
@@ -40,7 +29,6 @@ function throwAwayPlace() {
 }
 
 export default async function setUp() {
-  chooseSeed();
   if (process.env.TEST_DATABASE_URL && process.env.TEST_AMQP_URL) return;
   const folder = mkdtempSync(join(throwAwayPlace(), 'safeguard-test-'));
   chmodSync(folder, 0o711); // as root, user `postgres` has to pass through

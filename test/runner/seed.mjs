@@ -1,4 +1,5 @@
-/** Property tests draw the same cases every time, a full run its own (global-setup.mjs says by which seed). */
+/** Property tests draw the same cases in every run. `npm run test:full` sets a new seed each time, and prints it. */
 import fc from 'fast-check';
 
+process.env.TEST_SEED ??= '11';
 fc.configureGlobal({ seed: Number(process.env.TEST_SEED) });

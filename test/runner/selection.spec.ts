@@ -1,0 +1,41 @@
+import { quickSpecs } from './changes.mjs';
+import { projectOf, specFiles } from './projects.mjs';
+
+const specs = specFiles(false);
+const serviceSpecsFor = (...changed) => quickSpecs(changed, specs).filter((spec) => projectOf(spec) !== 'unit');
+
+test.each([
+  ['libs/platform/src/new-id.spec.ts', 'unit'],
+  ['apps/intake/src/decision/approval/decision.service.spec.ts', 'service'],
+  ['test/browser/roles.spec.ts', 'system'],
+  ['test/faults/one-command.spec.ts', 'system'],
+])('%s belongs to the %s project', (spec, project) => {
+  expect(projectOf(spec)).toBe(project);
+});
+
+test('only the full run lists the full specs', () => {
+  const onlyInFullRun = specFiles(true).filter((spec) => !specs.includes(spec));
+  expect(onlyInFullRun).toContain('test/installation/init.full.spec.ts');
+  expect(onlyInFullRun.filter((spec) => !/\.full\.(e2e-)?spec\.ts$/.test(spec))).toEqual([]);
+});
+
+test('a changed source file selects the service specs of its folder only', () => {
+  const selected = serviceSpecsFor('apps/intake/src/decision/approval/decision.service.ts');
+  expect(selected).toContain('apps/intake/src/decision/approval/second-signature.spec.ts');
+  expect(selected.filter((spec) => !spec.startsWith('apps/intake/src/decision/approval/'))).toEqual([]);
+});
+
+test("a change to intake's SQL selects the guard specs", () => {
+  expect(serviceSpecsFor('apps/intake/src/database/functions/approval/refuse_uncleared_approval.sql')).toEqual(
+    expect.arrayContaining(['apps/intake/src/database/guard-approval.spec.ts', 'apps/intake/src/database/guard-departure.spec.ts']),
+  );
+});
+
+test('a changed helper selects the specs that import it', () => {
+  expect(serviceSpecsFor('apps/intake/test/link-setup.ts')).toContain('apps/intake/src/registration/referral-link/referral-link.spec.ts');
+});
+
+test('a changed page of the manual selects unit specs only', () => {
+  expect(quickSpecs(['docs/glossary.md'], specs)).toContain('test/docs/links.spec.ts');
+  expect(serviceSpecsFor('docs/glossary.md')).toEqual([]);
+});
