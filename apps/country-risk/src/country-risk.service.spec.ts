@@ -16,8 +16,9 @@ import type { FactsOnRecord, Facts, RiskReviewCompleted } from '@safeguard/contr
 import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
 import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, baselineEvidence, baselineFacts, baselineWindow, testIssuer, testVhost, until } from '@safeguard/testing';
+import { drain, serviceWithoutTimers } from '../../../libs/messaging/test/drain.js';
 import { importInform2025 } from '../test/inform-2025.js';
 import type { DemoUserName } from '@safeguard/identity';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
@@ -25,13 +26,14 @@ import { connect } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { testAuditKeyFile } from '@safeguard/testing';
-import { Probe, readyToSend } from '../../../libs/messaging/test/harness.js';
+import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from './country-risk.config.js';
 import { CountryRiskModule } from './country-risk.module.js';
 import { reviewsIn } from '../test/running-service.js';
 import { countryRiskOptions } from './country-risk.service-options.js';
 import { EndedEventsWorker } from './country-event/ended-events.worker.js';
 import { IndicatorWatchService } from './indicator/indicator-watch.service.js';
+import { ReReviewWorker } from './re-review/re-review.worker.js';
 import { ReplayService } from './review/replay.service.js';
 import { databaseWithoutNeighbours } from '../test/database.js';
 
@@ -60,9 +62,8 @@ describe('country-risk', () => {
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       COUNTRY_RISK_DEMONSTRATION: 'true',
       COUNTRY_RISK_SNAPSHOT: 'false',
-      COUNTRY_RISK_SWEEP_MS: '50',
     });
-    app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, clock]]);
     await importInform2025(app);
     await app.startAllMicroservices();
     db = new pg.Client({ connectionString: database.superUrl });
@@ -83,9 +84,7 @@ describe('country-risk', () => {
       { noAck: true },
     );
     intake = await Probe.open(vhost.url);
-    await readyToSend(app);
     await intake.answerFor('intake', { same: false });
-    await until(() => Promise.resolve(app.get(RabbitMqClient)));
   });
 
   afterAll(async () => {
@@ -162,8 +161,10 @@ describe('country-risk', () => {
     });
   const revised = (message: FactsOnRecord) => messageOf(ReturnRevised, message);
   const reviewsOf = (caseRef: string) => completed.filter((review) => review.caseRef === caseRef);
-  const reviewOf = (caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true) =>
-    until(() => Promise.resolve(reviewsOf(caseRef).find(wanted)));
+  const reviewOf = async (caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true) => {
+    await drain(app);
+    return until(() => reviewsOf(caseRef).find(wanted));
+  };
   const ask = (caseRef: string, revision: number, reviewId: string, said: { recordedAt?: string } = {}) =>
     app
       .get(RabbitMqClient)
@@ -902,6 +903,7 @@ describe('country-risk', () => {
     const cases = Array.from({ length: 60 }, () => randomUUID());
     const changes = (async () => {
       for (let index = 0; index < 10; index += 1) {
+        await app.get(ReReviewWorker).runDue();
         await http()
           .post('/api/country-events')
           .set(await as('ana.analyst'))
@@ -911,14 +913,13 @@ describe('country-risk', () => {
     })();
     for (const caseRef of cases) await send([submitted(facts(caseRef, 1, { destinationCountry: 'MD', destinationRegion: null }))]);
     await changes;
-    await until(async () => {
-      const { rows } = await db.query(
-        `SELECT count(*)::int AS n FROM reviewed_return r JOIN country_profile p USING (country)
-         WHERE country = 'MD' AND p.settled_version = p.version AND case_ref = ANY($1)`,
-        [cases],
-      );
-      return rows[0].n === cases.length ? true : undefined;
-    });
+    await drain(app);
+    const settled = await db.query(
+      `SELECT FROM reviewed_return r JOIN country_profile p USING (country)
+       WHERE country = 'MD' AND p.settled_version = p.version AND case_ref = ANY($1)`,
+      [cases],
+    );
+    expect(settled.rowCount).toBe(cases.length);
     const { rows } = await db.query('SELECT count(*)::int AS n FROM dead_letter');
     expect(rows[0].n).toBe(0);
   });

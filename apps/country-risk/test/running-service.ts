@@ -5,7 +5,7 @@ import type { DemoUserName } from '@safeguard/identity';
 import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import {
   AdjustableClock,
   baselineEvidence,
@@ -15,13 +15,14 @@ import {
   testAuditKeyFile,
   testIssuer,
   testVhost,
-  until,
 } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
+import type { Channel } from 'amqplib';
 import type pg from 'pg';
 import request from 'supertest';
-import { Probe, readyToSend } from '../../../libs/messaging/test/harness.js';
+import { drain, serviceWithoutTimers, settle } from '../../../libs/messaging/test/drain.js';
+import { catchUp, Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
 import type { Rulebook } from '../src/rulebook/compile-rulebook.js';
@@ -79,6 +80,7 @@ export class RunningService {
   private vhost!: TestVhost;
   private issuer!: TestIssuer;
   private db!: pg.Client;
+  private listening!: Channel;
   private broker!: Awaited<ReturnType<typeof connect>>;
 
   static async start(settings: Readonly<Record<string, string>> = {}): Promise<RunningService> {
@@ -89,6 +91,7 @@ export class RunningService {
     await service.db.connect();
     service.broker = await connect(service.vhost.url, { noDelay: true });
     const channel = await service.broker.createChannel();
+    service.listening = channel;
     const { queue } = await channel.assertQueue('', { exclusive: true });
     await channel.bindQueue(queue, EVENTS_EXCHANGE, 'risk-review.*');
     await channel.consume(
@@ -98,14 +101,13 @@ export class RunningService {
       },
       { noAck: true },
     );
-    await readyToSend(service.app);
     return service;
   }
 
   /** The alerts that are raised from now on. */
   async alerts(): Promise<AttentionRaised[]> {
     const raised: AttentionRaised[] = [];
-    const channel = await this.broker.createChannel();
+    const channel = this.listening;
     const { queue } = await channel.assertQueue('', { exclusive: true });
     await channel.bindQueue(queue, EVENTS_EXCHANGE, 'attention.raised');
     await channel.consume(queue, (message) => message && raised.push(JSON.parse(message.content.toString()) as AttentionRaised), {
@@ -123,10 +125,9 @@ export class RunningService {
       OIDC_ISSUERS: JSON.stringify(this.issuer.issuers),
       COUNTRY_RISK_DEMONSTRATION: 'true',
       COUNTRY_RISK_SNAPSHOT: 'false',
-      COUNTRY_RISK_SWEEP_MS: '50',
       ...settings,
     });
-    this.app = await createService(countryRiskOptions(config), [
+    this.app = await serviceWithoutTimers(countryRiskOptions(config), [
       [Clock, this.clock],
       ...(rulebook === undefined ? [] : [[SHIPPED_RULEBOOK, rulebook] as [symbol, Rulebook]]),
     ]);
@@ -152,11 +153,18 @@ export class RunningService {
   async submit(messages: readonly FactsOnRecord[]): Promise<RiskReviewCompleted[]> {
     const submitted = messages.map((message) => messageOf(ReturnSubmitted, message));
     await this.app.get(Transactions).run(SYSTEM, (tx) => this.app.get(Outbox).add(tx, submitted));
+    await settle([this.app]);
+    await catchUp(this.listening);
     return Promise.all(messages.map(({ caseRef }) => this.reviewOf(caseRef)));
   }
 
-  reviewOf(caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true): Promise<RiskReviewCompleted> {
-    return until(() => Promise.resolve(this.told.find((review) => review.caseRef === caseRef && wanted(review))));
+  /** The first review of a return that is as wanted. Background work runs if there is none yet. */
+  async reviewOf(caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true): Promise<RiskReviewCompleted> {
+    const find = () => this.told.find((review) => review.caseRef === caseRef && wanted(review));
+    if (find() === undefined) await this.drain();
+    const review = find();
+    if (review === undefined) throw new Error(`No review of the return is as wanted: ${wanted.toString()}`);
+    return review;
   }
 
   async enter(path: string, body: object, analyst: DemoUserName = 'ana.analyst'): Promise<request.Response> {
@@ -220,16 +228,9 @@ export class RunningService {
       .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId }), StandingAnswer, { timeoutMs: 5_000 });
   }
 
-  /** Every open return is reviewed by what is in force now, and everything that was to be said has left. */
-  async settled(): Promise<void> {
-    await until(async () => {
-      const [row] = await this.rows<{ n: number }>(
-        `SELECT ((SELECT count(*) FROM reviewed_return, rulebook_in_force f
-                  WHERE is_open AND review_id IS NOT NULL AND (rulebook_digest <> f.digest OR due_on <= $1))
-          + (SELECT count(*) FROM country_profile WHERE settled_version < version OR settled_until <= $1) + (SELECT count(*) FROM outbox))::int AS n`,
-        [this.clock.now()],
-      );
-      return row?.n === 0 ? true : undefined;
-    });
+  /** Runs background work until every open return is reviewed by what is in force now, and the listeners have every message. */
+  async drain(): Promise<void> {
+    await drain(this.app);
+    await catchUp(this.listening);
   }
 }

@@ -2,8 +2,8 @@ import { Controller, Get, HttpCode, Module, Post } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Allows, CurrentCaller, IdentityModule, oidcIssuers } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
-import { AdjustableClock, Browser, testSignInIssuer } from '@safeguard/testing';
+import { Clock, createService, loadConfig, Schedule } from '@safeguard/platform';
+import { AdjustableClock, Browser, ManualSchedule, testSignInIssuer } from '@safeguard/testing';
 import type { LocalIssuer } from '@safeguard/testing';
 import type { AddressInfo } from 'node:net';
 import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
@@ -95,7 +95,10 @@ export class SignInWorld {
   }
 
   async startGateway(changes: Record<string, string> = {}, port = 0): Promise<NestFastifyApplication> {
-    const app = await createService(gatewayOptions(loadConfig(GatewayConfig, { ...this.settings, ...changes })), [[Clock, this.clock]]);
+    const app = await createService(gatewayOptions(loadConfig(GatewayConfig, { ...this.settings, ...changes })), [
+      [Clock, this.clock],
+      [Schedule, new ManualSchedule()],
+    ]);
     await app.listen(port, '127.0.0.1');
     return app;
   }

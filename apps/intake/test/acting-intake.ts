@@ -4,17 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { DemoUserName } from '@safeguard/identity';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import { AttentionRaised } from '@safeguard/contracts';
-import { KEPT_ALIVE, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
+import { KEPT_ALIVE, testAuditKeyFile, testDatabase, testIssuer, testVhost } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestUser, TestVhost } from '@safeguard/testing';
 import type pg from 'pg';
 import request from 'supertest';
 import type { Response } from 'supertest';
+import { intakeDatabase } from './database.js';
+import { drain, serviceWithoutTimers } from '../../../libs/messaging/test/drain.js';
+import { ImportWorker } from '../src/casework/imports/import.worker.js';
 import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
 import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
-import { SCHEMA } from '../src/database/index.js';
 import { AgeingWorker } from '../src/registration/revision/ageing.worker.js';
 import { Connections, givenCase } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
@@ -48,7 +50,7 @@ export class ActingIntake {
 
   static async start(environment: Readonly<Record<string, string>> = {}): Promise<ActingIntake> {
     const [database, keys, vhost, issuer] = await Promise.all([
-      testDatabase('intake', SCHEMA),
+      intakeDatabase(),
       testDatabase('intake-keys', KEY_SCHEMA),
       testVhost(),
       testIssuer(),
@@ -67,7 +69,7 @@ export class ActingIntake {
       ...environment,
     });
     const clock = new MovingClock(database);
-    const app = await createService(intakeOptions(config), [[Clock, clock]]);
+    const app = await serviceWithoutTimers(intakeOptions(config), [[Clock, clock]]);
     const [countryRisk, partner, notification] = await Promise.all([
       startNeighbour('country-risk', vhost.url),
       startNeighbour('reintegration-partner', vhost.url),
@@ -75,7 +77,7 @@ export class ActingIntake {
     ]);
     await app.startAllMicroservices();
     await app.listen(0, '127.0.0.1');
-    // After a minute it would revise the files that were written by hand, under whichever test runs then.
+    // It would revise the cases that tests write as rows.
     await app.get(AgeingWorker).onModuleDestroy();
     const connections = new Connections(database);
     const acts = await connections.open('intake_acts');
@@ -97,6 +99,12 @@ export class ActingIntake {
       outside,
       folder,
     );
+  }
+
+  /** Runs background work, and delivers the messages of intake and its peers, until nothing is left. */
+  drain(): Promise<void> {
+    const peers = [this.countryRisk.app, this.partner.app, this.notification.app];
+    return drain(this.app, { peers, idle: () => this.app.get(ImportWorker).idle() });
   }
 
   async stop(): Promise<void> {
@@ -186,14 +194,21 @@ export class ActingIntake {
     return rows[0]?.count ?? 0;
   }
 
-  /** The first message of a type about a case that reaches the service it concerns. */
-  heard(by: RunningNeighbour, message: { readonly type: string }, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
-    return until(() => by.neighbour.of(message, file.caseRef).at(-1));
+  /** The last message of a type about a case that has reached a peer, after a drain. */
+  async heard(by: RunningNeighbour, message: { readonly type: string }, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
+    await this.drain();
+    const heard = by.neighbour.of(message, file.caseRef).at(-1);
+    if (heard === undefined) throw new Error(`No ${message.type} was sent about the case.`);
+    return heard;
   }
 
-  /** The alert of a code about a case, once it has reached notification. */
-  alert(code: string, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
-    return until(() => this.notification.neighbour.of(AttentionRaised, file.caseRef).find((raised) => raised['code'] === code));
+  /** The first alert of a code about a case that has reached notification, after a drain. */
+  async alert(code: string, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
+    await this.drain();
+    const alerts = this.notification.neighbour.of(AttentionRaised, file.caseRef);
+    const alert = alerts.find((raised) => raised['code'] === code);
+    if (alert === undefined) throw new Error(`No ${code} among the case's alerts: ${alerts.map((raised) => raised['code']).join(', ')}`);
+    return alert;
   }
 }
 

@@ -1,6 +1,6 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import type { Residual } from '@safeguard/contracts';
-import { SharedClient } from '@safeguard/testing';
+import { SharedClient, testNow } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
@@ -20,15 +20,10 @@ export const SELIM: Signer = { user: 'selim.senior', role: 'senior-officer' };
 
 export const DIGEST = 'd'.repeat(64);
 
-/** By spec file: a worker loads this module once for all that it runs. */
-const firstAskedAt = new Map<string | undefined, number>();
-/** Counted from one moment, so that a window and the flight inside it agree also when midnight passes between them. */
-function day(offset: number): string {
-  const { testPath } = expect.getState();
-  const moment = firstAskedAt.get(testPath) ?? Date.now();
-  firstAskedAt.set(testPath, moment);
-  return new Date(moment + offset * 86_400_000).toISOString().slice(0, 10);
-}
+const day = (offset: number): string =>
+  testNow(offset * 86_400_000)
+    .toISOString()
+    .slice(0, 10);
 export const dayFromNow = day;
 
 /** A case as rows of the database: written like the services write them, one connection per role, like psql. */
@@ -108,8 +103,8 @@ export async function act(acts: pg.Client, returnId: string, kind: string, retra
   const id = randomUUID();
   await acts.query(
     `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, retracts, sealed)
-     VALUES ($1, $2, $3, 'officer', current_setting('app.user_id'), current_setting('app.organisation'), 'account', now(), now(), $4, $5)`,
-    [id, returnId, kind, retracts, REASONED.includes(kind) ? SEALED : null],
+     VALUES ($1, $2, $3, 'officer', current_setting('app.user_id'), current_setting('app.organisation'), 'account', $6, $6, $4, $5)`,
+    [id, returnId, kind, retracts, REASONED.includes(kind) ? SEALED : null, testNow()],
   );
   return id;
 }
@@ -135,7 +130,7 @@ export async function revise(
   const window = given.window === undefined ? [day(21), day(23)] : given.window;
   await acts.query(
     `INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, window_earliest, window_latest, additive, answers, evidence_ends, recorded_at, act_id)
-     VALUES ($1, $2, $3, $10, $11, $4, $5, $6, $7, $8, coalesce($12, now()), $9)`,
+     VALUES ($1, $2, $3, $10, $11, $4, $5, $6, $7, $8, coalesce($12, guard_now()), $9)`,
     [
       returnId,
       revision,
@@ -167,7 +162,7 @@ export async function addReview(
   await projections.query(
     `INSERT INTO risk_review (review_id, return_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
        destination_level, individual_level, overall_level, factors, child, safeguards, received_at)
-     VALUES ($1, $2, $3, $4, coalesce($5, guard_now()), guard_now() + $6::interval, 1, repeat('a', 64), $7, $12, $13, $8, $9, $10, $11, now())`,
+     VALUES ($1, $2, $3, $4, coalesce($5, guard_now()), guard_now() + $6::interval, 1, repeat('a', 64), $7, $12, $13, $8, $9, $10, $11, guard_now())`,
     [
       reviewId,
       file.returnId,
@@ -190,7 +185,7 @@ export async function addReview(
 export async function addRequest(projections: pg.Client, returnId: string, revision: number, services: readonly string[]): Promise<void> {
   await projections.query(
     `INSERT INTO support_request (return_id, revision, version, support_request_id, services, reasons, partners_asked, received_at)
-     VALUES ($1, $2, $2, $3, $4, '{}', 1, now())`,
+     VALUES ($1, $2, $2, $3, $4, '{}', 1, guard_now())`,
     [returnId, revision, randomUUID(), services],
   );
 }
@@ -205,7 +200,7 @@ export async function addConfirmation(
   await projections.query(
     `INSERT INTO support_confirmation (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation, services,
        covers_from, covers_to, country, region, valid_until, lead, received_at, stands_since)
-     VALUES ($1, $2, 1, 'standing', $3, 1, $3, 'ngo-harbour', $4, $5, $6, 'NG', NULL, guard_now() + interval '45 days', true, now(), guard_now())`,
+     VALUES ($1, $2, 1, 'standing', $3, 1, $3, 'ngo-harbour', $4, $5, $6, 'NG', NULL, guard_now() + interval '45 days', true, guard_now(), guard_now())`,
     [id, returnId, randomUUID(), services, ...cover],
   );
   return id;
@@ -218,7 +213,7 @@ export async function givenCase(acts: pg.Client, projections: pg.Client, given: 
   const organisation = given.organisation ?? 'authority-north';
   await acts.query(
     `INSERT INTO planned_return (return_id, case_ref, organisation, party_id, revision, state, state_as_of, state_since, registered_at, submitted_at)
-     VALUES ($1, $2, $3, $4, 1, 'under-review', now(), now(), now(), now())`,
+     VALUES ($1, $2, $3, $4, 1, 'under-review', guard_now(), guard_now(), guard_now(), guard_now())`,
     [returnId, caseRef, organisation, given.partyId ?? null],
   );
   await revise(acts, returnId, 1, {
@@ -230,8 +225,8 @@ export async function givenCase(acts: pg.Client, projections: pg.Client, given: 
   const evidence = given.evidence ?? ['EV-01', 'EV-12', 'EV-13', 'EV-17'].map((kind) => ({ kind, until: day(60) }));
   await acts.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id)
-     SELECT $1, gen_random_uuid(), 1, e.kind, 'favourable', 'issued', 'assessor', current_date - 30, e.until, $2 FROM unnest($3::text[], $4::date[]) e (kind, until)`,
-    [returnId, actId, evidence.map(({ kind }) => kind), evidence.map(({ until }) => until)],
+     SELECT $1, gen_random_uuid(), 1, e.kind, 'favourable', 'issued', 'assessor', $5, e.until, $2 FROM unnest($3::text[], $4::date[]) e (kind, until)`,
+    [returnId, actId, evidence.map(({ kind }) => kind), evidence.map(({ until }) => until), day(-30)],
   );
   const reviewId = given.review === false ? randomUUID() : await addReview(projections, { returnId }, given);
   if (given.required !== null) await addRequest(projections, returnId, 1, given.required ?? EIGHT);
@@ -293,7 +288,7 @@ export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'r
   const personRef = randomUUID();
   await acts.query(
     `INSERT INTO person (person_ref, return_id, role, added_at)
-     SELECT $1, $2, CASE WHEN EXISTS (SELECT FROM person WHERE return_id = $2) THEN 'accompanying' ELSE 'principal' END, now()`,
+     SELECT $1, $2, CASE WHEN EXISTS (SELECT FROM person WHERE return_id = $2) THEN 'accompanying' ELSE 'principal' END, guard_now()`,
     [personRef, returnId],
   );
   await acts.query(`INSERT INTO person_token (token, return_id, person_ref, identifying) VALUES ($1, $2, $3, true)`, [
@@ -342,7 +337,7 @@ export async function sign(acts: pg.Client, file: CaseFile, signer: Signer, give
   const actId = await act(acts, file.returnId, given.step === 'second' ? 'second-approve' : 'approve');
   await acts.query(
     `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, answers, review_id, outcome_digest, decided_at, act_id)
-     VALUES (gen_random_uuid(), $1, $2, $3, $4, 'approve', $5, $6, $7, $8, $9, now(), $10)`,
+     VALUES (gen_random_uuid(), $1, $2, $3, $4, 'approve', $5, $6, $7, $8, $9, guard_now(), $10)`,
     [
       file.returnId,
       given.revision ?? 1,
@@ -428,7 +423,7 @@ export async function addAssessment({ acts, outside }: Clients, { returnId }: Ca
   const evidenceId = randomUUID();
   await outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-     VALUES ($1, $2, 1, 'EV-01', 'favourable', 'issued', 'assessor', $3, current_date, $4)`,
+     VALUES ($1, $2, 1, 'EV-01', 'favourable', 'issued', 'assessor', $3, guard_now()::date, $4)`,
     [returnId, evidenceId, author, await act(acts, returnId, 'add-evidence')],
   );
   return evidenceId;

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type pg from 'pg';
 import { act, dayFromNow } from './case-file.js';
+import { setGuardClock } from './database.js';
 import type { CaseFile } from './case-file.js';
 
 export interface Way {
@@ -13,7 +14,7 @@ export interface Way {
 
 /** Writes the rows of a departure directly, as the service would. `clients` is asked on each call, so it may be filled in `beforeAll`. */
 export function departureRows(clients: () => Readonly<Record<'acts' | 'outside', pg.Client>>) {
-  const clockAt = (offset: string): Promise<unknown> => clients().outside.query(`UPDATE guard_clock SET "offset" = $1`, [offset]);
+  const clockAt = (offset: string): Promise<unknown> => setGuardClock(clients().outside, offset);
   /** Noon of the first day of the window of V-0. */
   const BOARDING = `${dayFromNow(21)}T12:00:00Z`;
   const hours = (n: number): string => new Date(Date.parse(BOARDING) + n * 3_600_000).toISOString();
@@ -34,7 +35,7 @@ export function departureRows(clients: () => Readonly<Record<'acts' | 'outside',
      VALUES (gen_random_uuid(), $1, 1, 1, $2, coalesce($3::timestamptz, guard_now()), 'fr', $4, true, $5)`,
       [file.returnId, parties, given.at ?? null, given.understood ?? true, actId],
     );
-    await clockAt(rows[0]!.offset);
+    await clients().outside.query('UPDATE guard_clock SET "offset" = $1', [rows[0]!.offset]);
   }
 
   async function recheck(
@@ -94,7 +95,7 @@ export function departureRows(clients: () => Readonly<Record<'acts' | 'outside',
     if (rowCount === 0) await travels(file);
     await clients().acts.query(
       `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, journey_id, departed_at, recorded_at, act_id)
-     VALUES ($1, $2, false, 1, $3, (SELECT journey_id FROM journey_return WHERE return_id = $2 LIMIT 1), $4, now(), $5)`,
+     VALUES ($1, $2, false, 1, $3, (SELECT journey_id FROM journey_return WHERE return_id = $2 LIMIT 1), $4, guard_now(), $5)`,
       [departureId, file.returnId, approvalId, at, await act(clients().acts, file.returnId, 'depart')],
     );
     await clients().acts.query(`UPDATE planned_return SET state = 'departed' WHERE return_id = $1`, [file.returnId]);

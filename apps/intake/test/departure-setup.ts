@@ -1,8 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { dayOf } from '@safeguard/contracts';
-import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
-import { DueService } from '../src/case/due/due.service.js';
+import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from './acting-intake.js';
 import { addPerson, becomes, dayFromNow, OLGA } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
@@ -82,7 +80,7 @@ async function givenLooks(file: CaseFile, kinds: readonly string[]): Promise<voi
 
 /** From approval to the morning of travel; the clock ends at the hour of departure. */
 export async function givenTravellers(count: number, given: Given = {}, steps: Steps = {}): Promise<CaseFile[]> {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   planTravelDay();
   const files: CaseFile[] = [];
   for (let index = 0; index < count; index += 1) files.push(await intake.given(given));
@@ -106,7 +104,7 @@ export const yearsAhead = () => new Date(intake.clock.now().getTime() + 1_000 * 
 export const depart = (file: CaseFile, body: object = {}) => intake.act('olga.officer', file, 'departure', body);
 export const family = async (kind = 'family') => {
   const partyId = randomUUID();
-  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`, [
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, guard_now())`, [
     partyId,
     kind,
   ]);
@@ -133,14 +131,11 @@ export const journeyOf = async ({ returnId }: CaseFile): Promise<string> => {
 /** Why people are called for each of them, once the work that is due after so many minutes is done. */
 export const calledFor = async (minutes: number, ...files: CaseFile[]): Promise<string[][]> => {
   await intake.clock.advance({ minutes });
-  const ids = files.map(({ returnId }) => returnId);
-  const read =
-    'SELECT attention, next_change_at <= guard_now() AS due FROM planned_return WHERE return_id = ANY ($1) ORDER BY array_position($1, return_id)';
-  const settled = await until(async () => {
-    await intake.app.get(DueService).deriveDue(new Portions());
-    const { rows } = await intake.outside.query<{ attention: string[]; due: boolean | null }>(read, [ids]);
-    return rows.every(({ due }) => due !== true) && rows;
-  });
+  await intake.drain();
+  const { rows: settled } = await intake.outside.query<{ attention: string[] }>(
+    'SELECT attention FROM planned_return WHERE return_id = ANY ($1) ORDER BY array_position($1, return_id)',
+    [files.map(({ returnId }) => returnId)],
+  );
   return settled.map(({ attention }) => attention.filter((key) => key.startsWith('AL-36')).map((key) => key.replace(/:\w{12}$/, '')));
 };
 /** As if her review had asked who is left behind (SG-27), and had the assessment. */

@@ -33,7 +33,7 @@ async function counselled({ acts, outside }: ActingIntake, { returnId }: CaseFil
   const ids = [randomUUID(), randomUUID()];
   await outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id)
-     SELECT $1, e.id, 1, 'EV-13', 'favourable', 'issued', 'counsellor', e.valid_from, current_date + 50, $2 FROM unnest($3::uuid[], $4::date[]) e (id, valid_from)`,
+     SELECT $1, e.id, 1, 'EV-13', 'favourable', 'issued', 'counsellor', e.valid_from, guard_now()::date + 50, $2 FROM unnest($3::uuid[], $4::date[]) e (id, valid_from)`,
     [returnId, await act(acts, returnId, 'add-evidence'), ids, [dayFromNow(-10), dayFromNow(-3)]],
   );
   return ids;
@@ -46,7 +46,7 @@ async function counselled({ acts, outside }: ActingIntake, { returnId }: CaseFil
 export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
   const { acts, issuer } = intake;
   const partyId = randomUUID();
-  await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+  await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
     partyId,
   ]);
   const [ready, high, apart, refused] = [

@@ -1,7 +1,6 @@
-import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
-import { SCHEMA } from '../src/database/index.js';
+import { intakeDatabase } from './database.js';
 import { act, becomes, Connections, givenCase, OLGA } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
 import { safeguards } from './standing.js';
@@ -16,7 +15,7 @@ export let outside: pg.Client;
 /** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
 export function setUpGuards(): void {
   beforeAll(async () => {
-    database = await testDatabase('intake', SCHEMA);
+    database = await intakeDatabase();
     connections = new Connections(database);
     [acts, projections, worker, outside] = await Promise.all([
       connections.open('intake_acts'),

@@ -3,17 +3,15 @@ import { Portions } from '@safeguard/platform';
 import type { ReturnView } from '../src/casework/returns/return-view.dto.js';
 import type { ReferralMatchListView, ReferralMatchView } from '../src/registration/referral-link/referral-match.dto.js';
 import { ReferralSyncService } from '../src/registration/referral-link/referral-sync.service.js';
-import { ReferralSyncWorker } from '../src/registration/referral-link/referral-sync.worker.js';
 import type { ActingIntake } from './acting-intake.js';
 import { attempt, bodyOf, invite, refer, referralForm, startWithMechanisms, WHY } from './referral-setup.js';
 
 export let intake: ActingIntake;
 
-/** Registers the hooks for one spec file. The worker is stopped, so that tests decide when returns catch up. */
+/** Registers the hooks for one spec file. */
 export function setUpLinks(): void {
   beforeAll(async () => {
     intake = await startWithMechanisms();
-    await intake.app.get(ReferralSyncWorker).onModuleDestroy();
   });
   afterAll(() => intake.stop());
 }

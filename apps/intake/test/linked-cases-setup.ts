@@ -46,7 +46,7 @@ export async function review(user: User, file: CaseFile, files: readonly { reado
 
 export const partyOf = async (kind: string): Promise<string> => {
   const partyId = randomUUID();
-  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`, [
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, guard_now())`, [
     partyId,
     kind,
   ]);

@@ -1,10 +1,11 @@
 import { Clock } from '@safeguard/platform';
+import { testOffsetMs } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import pg from 'pg';
 
-/** Runs like the real clock, some time ahead of it; the guard's clock in the database goes along. */
+/** Starts at the tests' fixed instant and runs on. The guards' clock in the database moves with it. */
 export class MovingClock extends Clock {
-  private aheadMs = 0;
+  private aheadMs = testOffsetMs();
   private readonly outside: pg.Pool;
 
   constructor(database: TestDatabase) {

@@ -15,9 +15,9 @@ import {
 import { MESSAGING_SQL, MessagingModule, Outbox, RabbitMqClient, RabbitMqServer } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { PersistenceModule, SYSTEM, Transactions } from '@safeguard/persistence';
-import { createService } from '@safeguard/platform';
 import { testDatabase, testSchema } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
+import { serviceWithoutTimers } from '../../../libs/messaging/test/drain.js';
 
 export type Answer =
   | { stands: boolean; reasons: string[]; partnersOut?: string[]; lastOutAt?: string; dangers?: object[]; arrivals?: object[] }
@@ -121,14 +121,13 @@ const PARTS = {
   notification: { role: 'notification_app', consumer: NotificationConsumer },
 } as const;
 
-// A neighbour keeps no audit log, but the library asks once a minute whether something waits for it.
 const NEIGHBOUR_SCHEMA = testSchema(
-  `CREATE TABLE audit_pending (audit_entry_id bigint);
-   GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, sent_message, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`,
+  'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, sent_message, inbox, dead_letter, dead_letter_act TO PUBLIC;',
   MESSAGING_SQL,
 );
 
 export interface RunningNeighbour {
+  readonly app: NestFastifyApplication;
   readonly neighbour: Neighbour;
   /** Publishes as this service: through its own outbox, over the broker, into intake's queue. */
   say(...messages: readonly object[]): Promise<void>;
@@ -143,7 +142,7 @@ export async function startNeighbour(service: keyof typeof PARTS, amqpUrl: strin
   const { role, consumer } = PARTS[service];
   @Module({})
   class NeighbourModule {}
-  const app: NestFastifyApplication = await createService({
+  const app: NestFastifyApplication = await serviceWithoutTimers({
     name: service,
     module: {
       module: NeighbourModule,
@@ -156,6 +155,7 @@ export async function startNeighbour(service: keyof typeof PARTS, amqpUrl: strin
   await app.startAllMicroservices();
   const [transactions, outbox] = [app.get(Transactions), app.get(Outbox)];
   return {
+    app,
     neighbour: app.get(Neighbour),
     say: (...messages) => transactions.run(SYSTEM, (tx) => outbox.add(tx, messages)),
     ask: (question, answer) => app.get(RabbitMqClient).ask(question, answer, { timeoutMs: 10_000 }),

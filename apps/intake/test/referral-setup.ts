@@ -1,10 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { AttentionRaised } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
 import type { Response } from 'supertest';
-import { ReferralBackground } from '../src/referral/lifecycle/background.service.js';
 import type { ReferralView } from '../src/referral/queue/referral-view.dto.js';
 import { ActingIntake } from './acting-intake.js';
 
@@ -79,11 +76,7 @@ export const fileOf = async (intake: ActingIntake, id: string, user: DemoUserNam
 /** Moves the clock and waits until every referral has followed it. */
 export async function passTo(intake: ActingIntake, instant: string | Date): Promise<void> {
   await intake.clock.moveTo(new Date(instant));
-  await until(async () => {
-    await intake.app.get(ReferralBackground).deriveDue(new Portions());
-    const { rowCount } = await intake.outside.query('SELECT FROM referral WHERE next_change_at <= $1', [intake.clock.now()]);
-    return rowCount === 0;
-  });
+  await intake.drain();
 }
 
 /** The alerts of a referral that are active, as `code:subject`. */
@@ -92,6 +85,10 @@ export async function activeAlerts(intake: ActingIntake, id: string): Promise<st
   return rows[0]?.alerts ?? [];
 }
 
-/** The alert with this reason, once it has reached notification. */
-export const alertFor = (intake: ActingIntake, id: string, reason: string): Promise<Record<string, unknown>> =>
-  until(() => intake.notification.neighbour.of(AttentionRaised, id).find(({ reasons }) => (reasons as string[]).includes(reason)));
+/** The first alert with this reason that has reached notification, after a drain. */
+export async function alertFor(intake: ActingIntake, id: string, reason: string): Promise<Record<string, unknown>> {
+  await intake.drain();
+  const alert = intake.notification.neighbour.of(AttentionRaised, id).find(({ reasons }) => (reasons as string[]).includes(reason));
+  if (alert === undefined) throw new Error(`No alert of the referral has the reason ${reason}.`);
+  return alert;
+}

@@ -16,7 +16,7 @@ export function setUpReturns(): void {
     await intake.listen();
   });
   afterAll(() => intake.stop());
-  beforeEach(() => intake.forgetEarlierCases());
+  beforeEach(() => intake.forget());
 }
 
 const tokens = new Map<string, string>();

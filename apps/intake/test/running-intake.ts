@@ -15,14 +15,16 @@ import {
 } from '@safeguard/contracts';
 import type { ReviewedSafeguard, ServiceCode } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
-import { Clock, createService } from '@safeguard/platform';
-import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost } from '@safeguard/testing';
+import { Clock } from '@safeguard/platform';
+import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, testNow } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import type pg from 'pg';
+import { intakeDatabase } from './database.js';
+import { drain, serviceWithoutTimers } from '../../../libs/messaging/test/drain.js';
+import { ImportWorker } from '../src/casework/imports/import.worker.js';
 import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
 import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
-import { SCHEMA } from '../src/database/index.js';
 import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
 import { Connections, DIGEST } from './case-file.js';
 import { EIGHT, safeguards } from './standing.js';
@@ -42,12 +44,12 @@ export class RunningIntake {
 
   static async start(): Promise<RunningIntake> {
     const [database, keys, vhost, issuer] = await Promise.all([
-      testDatabase('intake', SCHEMA),
+      intakeDatabase(),
       testDatabase('intake-keys', KEY_SCHEMA),
       testVhost(),
       testIssuer(),
     ]);
-    const clock = new AdjustableClock();
+    const clock = new AdjustableClock(testNow());
     const keyFile = join(mkdtempSync(join(tmpdir(), 'intake-')), 'person.key');
     writeFileSync(keyFile, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600 });
     const config = Object.assign(new IntakeConfig(), {
@@ -60,7 +62,7 @@ export class RunningIntake {
       INTAKE_PERSON_KEY_FILE: keyFile,
       AUDIT_KEY_FILE: testAuditKeyFile(),
     });
-    const app = await createService(intakeOptions(config), [[Clock, clock]]);
+    const app = await serviceWithoutTimers(intakeOptions(config), [[Clock, clock]]);
     const connections = new Connections(database);
     return new RunningIntake(app, clock, database, keys, issuer, connections, await connections.open('super'), vhost);
   }
@@ -69,6 +71,11 @@ export class RunningIntake {
   async moveTo(at: Date): Promise<void> {
     this.clock.set(at);
     await this.outside.query('UPDATE guard_clock SET "offset" = $1::timestamptz - clock_timestamp()', [at]);
+  }
+
+  /** Runs background work until none is left. */
+  drain(): Promise<void> {
+    return drain(this.app, { idle: () => this.app.get(ImportWorker).idle() });
   }
 
   async stop(): Promise<void> {
@@ -83,28 +90,20 @@ export class RunningIntake {
   /** Messages that left or are leaving, by type, oldest first: the audit of what was said. */
   async said(type?: string): Promise<{ type: string; body: Record<string, unknown> }[]> {
     const { rows } = await this.outside.query<{ type: string; body: Record<string, unknown> }>(
-      `SELECT type, body FROM said
-        WHERE ($1::text IS NULL OR type = $1)
-          AND NOT EXISTS (SELECT FROM earlier_case WHERE case_ref = coalesce(body ->> 'caseRef', right(body ->> 'dedupeKey', 36)))
-        ORDER BY nr`,
+      'SELECT type, body FROM said WHERE $1::text IS NULL OR type = $1 ORDER BY nr',
       [type ?? null],
     );
     return rows;
   }
 
-  /** Keeps one copy of every message. On a new broker, the resender puts the first ones into the outbox a second time. */
+  /** Keeps a copy of every message. */
   async listen(): Promise<void> {
     await this.outside.query(`
       CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb, traceparent text);
-      CREATE TABLE seen (outbox_id uuid PRIMARY KEY);
-      CREATE TABLE earlier_case (case_ref text PRIMARY KEY);
       CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
       BEGIN
-        INSERT INTO public.seen VALUES (NEW.outbox_id) ON CONFLICT DO NOTHING;
-        IF FOUND THEN
-          INSERT INTO public.said (type, body, traceparent)
-          VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb, NEW.headers ->> 'traceparent');
-        END IF;
+        INSERT INTO public.said (type, body, traceparent)
+        VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb, NEW.headers ->> 'traceparent');
         RETURN NULL;
       END $$;
       CREATE TRIGGER keep_said AFTER INSERT ON outbox FOR EACH ROW EXECUTE FUNCTION keep_said();`);
@@ -112,12 +111,6 @@ export class RunningIntake {
 
   async forget(): Promise<void> {
     await this.outside.query('TRUNCATE said');
-  }
-
-  /** Call before a test. The workers go on handling the cases of earlier tests, so `said` leaves those cases out from now on. */
-  async forgetEarlierCases(): Promise<void> {
-    await this.outside.query('INSERT INTO earlier_case SELECT case_ref::text FROM planned_return ON CONFLICT DO NOTHING');
-    await this.forget();
   }
 }
 

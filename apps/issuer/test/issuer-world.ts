@@ -1,7 +1,7 @@
-import { Browser, MailHost, SoftwareAuthenticator, testIssuer, testSignInIssuer } from '@safeguard/testing';
+import { Browser, MailHost, ManualSchedule, SoftwareAuthenticator, testIssuer, testSignInIssuer } from '@safeguard/testing';
 import type { AdjustableClock, LocalIssuer, TestIssuer, TestUser } from '@safeguard/testing';
 import type { DemoUserName } from '@safeguard/identity';
-import { Clock } from '@safeguard/platform';
+import { Clock, Schedule } from '@safeguard/platform';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -79,7 +79,10 @@ export class IssuerWorld {
     world.directory = await testIssuer();
     world.mail = await MailHost.start();
     await world.startIntake();
-    world.issuer = await testSignInIssuer({ ISSUER_DEMONSTRATION: 'false', ISSUER_REDIRECT_URIS: REDIRECT }, [[Clock, clock]]);
+    world.issuer = await testSignInIssuer({ ISSUER_DEMONSTRATION: 'false', ISSUER_REDIRECT_URIS: REDIRECT }, [
+      [Clock, clock],
+      [Schedule, new ManualSchedule()],
+    ]);
     const trusted = [
       { ...world.directory.issuers[0] },
       { issuer: world.issuer.address, audience: 'safeguard' },

@@ -43,7 +43,7 @@ export class NotificationHarness extends ServiceHarness {
     ground: Ground,
     readonly mail: MailHost,
   ) {
-    super('notification', ground);
+    super(ground);
   }
 
   static async start(more: Partial<NotificationConfig> = {}): Promise<NotificationHarness> {
@@ -91,7 +91,11 @@ export class NotificationHarness extends ServiceHarness {
   /** Everything that is due now is done and told, as far as those who are told take it. */
   async due(): Promise<void> {
     await this.app.get(DueWorker).runDue();
-    await this.app.get(Sender).idle();
+    await this.idle();
+  }
+
+  protected override idle(): Promise<void> {
+    return this.app.get(Sender).idle();
   }
 
   async reset(): Promise<void> {

@@ -1,8 +1,9 @@
 import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
 import { RabbitMqServer } from '@safeguard/messaging';
-import { Clock, createService } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import pg from 'pg';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testVhost, until } from '@safeguard/testing';
+import { serviceWithoutTimers } from '../../../libs/messaging/test/drain.js';
 import { SCHEMA } from './database/index.js';
 import { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { ReintegrationPartnerModule } from './reintegration-partner.module.js';
@@ -33,7 +34,7 @@ test('demonstration partners are loaded once with enough for every service, and 
   await client.connect();
   try {
     for (const start of ['2027-03-01T09:00:00Z', '2028-03-01T09:00:00Z']) {
-      const app = await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]]);
+      const app = await serviceWithoutTimers(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]]);
       await app.startAllMicroservices();
       await until(() => app.get(RabbitMqServer).consuming);
       await app.close();
@@ -56,7 +57,7 @@ test('demonstration partners are loaded once with enough for every service, and 
     await client.query(`UPDATE partner SET name = 'Real village', registration_number = 'R-1' WHERE organisation = 'ngo-village'`);
     Object.assign(config, { REINTEGRATION_PARTNER_DEMONSTRATION: false });
     for (const start of ['2028-03-02T09:00:00Z', '2028-03-03T09:00:00Z'])
-      await (await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]])).close();
+      await (await serviceWithoutTimers(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]])).close();
     const after = await client.query('SELECT status, updated_at::date::text AS changed FROM partner ORDER BY organisation');
     expect(after.rows).toEqual([
       { status: 'suspended', changed: '2028-03-02' },

@@ -6,7 +6,7 @@ import { newId } from '@safeguard/platform';
 import { baselineEvidence, baselineFacts, emptyTables, testAuditKeyFile, until, untilWaitingForLock } from '@safeguard/testing';
 import type request from 'supertest';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
-import type { Ground, User } from '../../../libs/messaging/test/service-harness.js';
+import type { User } from '../../../libs/messaging/test/service-harness.js';
 import { SCHEMA } from '../src/database/index.js';
 import { ReintegrationPartnerConfig } from '../src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../src/reintegration-partner.service-options.js';
@@ -55,10 +55,6 @@ export const EIGHT = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-
 
 /** The service on ground of its own. */
 export class PartnerHarness extends ServiceHarness {
-  private constructor(ground: Ground) {
-    super('reintegration-partner', ground);
-  }
-
   static async start(): Promise<PartnerHarness> {
     return new PartnerHarness(
       await ServiceHarness.groundOf('reintegration-partner', SCHEMA, `${TODAY}T09:00:00.000Z`, ({ database, vhost, issuer }) =>
@@ -181,9 +177,18 @@ export class PartnerHarness extends ServiceHarness {
 
   /** Does what is due at the test's time. */
   async due(): Promise<void> {
-    // Due work waits for neighbours that are behind, and nobody takes their messages here.
-    for (const neighbour of ['intake', 'country-risk', 'notification']) await this.probe.channel.purgeQueue(`${neighbour}.events`);
+    await this.emptyPeerQueues();
     await this.app.get(DueWorker).runDue();
+  }
+
+  override async drain(): Promise<void> {
+    await this.emptyPeerQueues();
+    await super.drain();
+  }
+
+  /** Due work waits for peer services that are behind, and nobody takes their messages here. */
+  private async emptyPeerQueues(): Promise<void> {
+    for (const peer of ['intake', 'country-risk', 'notification']) await this.probe.channel.purgeQueue(`${peer}.events`);
   }
 
   async emptyDirectory(): Promise<void> {

@@ -1,4 +1,4 @@
-import { Global, Injectable, Module } from '@nestjs/common';
+import { Global, Inject, Injectable, Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { HOUR_MS } from '@safeguard/contracts';
 import type { LoggingService } from '@safeguard/contracts';
@@ -29,11 +29,13 @@ export interface AuditLogOptions {
 }
 
 const KEYS = Symbol('audit log keys');
+const SEQUENCE_EVERY = Symbol('milliseconds between two rounds of the sequencer');
+const SEND_EVERY = Symbol('milliseconds between two checkpoints to witnesses');
 
 /** About once a second, and once an hour what is over. What several replicas try, one does. */
 @Injectable()
 export class AuditLogWorker extends DueTasks {
-  constructor(sequencer: Sequencer, retention: EntryRetention, everyMs: number) {
+  constructor(sequencer: Sequencer, retention: EntryRetention, @Inject(SEQUENCE_EVERY) everyMs: number) {
     super(everyMs, [
       { name: 'audit log', run: () => sequencer.sequenceDue(), byAnyClock: true },
       { name: 'end of audit entries', run: atMostEvery(RETENTION_EVERY_MS, () => retention.endOldest()) },
@@ -44,7 +46,7 @@ export class AuditLogWorker extends DueTasks {
 /** Every replica sends: a witness that has a checkpoint already takes it again. */
 @Injectable()
 export class CheckpointWorker extends DueTasks {
-  constructor(sender: CheckpointSender, everyMs: number) {
+  constructor(sender: CheckpointSender, @Inject(SEND_EVERY) everyMs: number) {
     super(everyMs, [{ name: 'checkpoints to witnesses', run: () => sender.send() }]);
   }
 }
@@ -84,16 +86,14 @@ export class AuditLogModule {
           useFactory: (transactions: Transactions, keys: LogKeys, clock: Clock) => new EntryRetention(transactions, keys, clock),
         },
         {
-          provide: AuditLogWorker,
-          inject: [Sequencer, EntryRetention],
-          useFactory: (numbering: Sequencer, retention: EntryRetention) => new AuditLogWorker(numbering, retention, config.AUDIT_EVERY_MS),
-        },
-        {
-          provide: CheckpointWorker,
+          provide: CheckpointSender,
           inject: [Transactions],
-          useFactory: (transactions: Transactions) =>
-            new CheckpointWorker(new CheckpointSender(transactions, witnesses, receivers), receivers.length === 0 ? 0 : SEND_EVERY_MS),
+          useFactory: (transactions: Transactions) => new CheckpointSender(transactions, witnesses, receivers),
         },
+        { provide: SEQUENCE_EVERY, useValue: config.AUDIT_EVERY_MS },
+        { provide: SEND_EVERY, useValue: receivers.length === 0 ? 0 : SEND_EVERY_MS },
+        AuditLogWorker,
+        CheckpointWorker,
       ],
       exports: [AuditLogWorker, Commitments],
     };

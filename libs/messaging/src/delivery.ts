@@ -45,7 +45,7 @@ export class Session {
   private laggards: NodeJS.Timeout | undefined;
   private alive = true;
 
-  constructor(private readonly channel: Channel) {}
+  constructor(readonly channel: Channel) {}
 
   get isAlive(): boolean {
     return this.alive;

@@ -93,7 +93,16 @@ export class EventLane {
     this.stop.abort();
   }
 
-  isIdle(): boolean {
+  /** Asks on the consuming channel, twice: deliveries that were under way at the first answer arrive before the second. */
+  async hasCaughtUp(): Promise<boolean> {
+    if (this.session === undefined) return this.isIdle();
+    const { channel } = this.session;
+    const { messageCount } = await channel.checkQueue(this.queue);
+    await channel.checkQueue(this.queue);
+    return messageCount === 0 && this.isIdle();
+  }
+
+  private isIdle(): boolean {
     return this.running + this.moving + this.waiting.size === 0;
   }
 

@@ -4,7 +4,7 @@ import { ModulesContainer } from '@nestjs/core';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { transactionsToken } from '@safeguard/persistence';
 import type { Transactions } from '@safeguard/persistence';
-import { Clock, ReadinessChecks } from '@safeguard/platform';
+import { Clock, ReadinessChecks, Schedule } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -31,7 +31,7 @@ import { StalledWork } from './stalled-work.js';
 import { topologyOf } from './topology.js';
 
 /** The database the library's tables lie in, as the role given by `transactions`. */
-const TABLES = Symbol('messaging tables');
+export const TABLES = Symbol('messaging tables');
 
 /** Connects the publishing side in the background: a service answers HTTP while the broker is away, its outbox fills. */
 @Injectable()
@@ -98,7 +98,7 @@ function maintenanceProviders(): Provider[] {
   return [
     {
       provide: Resender,
-      inject: [BrokerConnection, TABLES, OutboxRelay, Messaging, Clock],
+      inject: [BrokerConnection, TABLES, OutboxRelay, Messaging, Clock, Schedule],
       useFactory: (...needs: ConstructorParameters<typeof Resender>) => new Resender(...needs),
     },
     {

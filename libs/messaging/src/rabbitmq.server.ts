@@ -78,9 +78,10 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     return this.subscriptions.every(({ isOpen }) => isOpen);
   }
 
-  /** No delivered event is waiting for its handler or being handled. */
-  get idle(): boolean {
-    return [...this.lanes.values()].every((lane) => lane.isIdle());
+  /** Whether every event that the broker has confirmed so far is handled. True for a service that does not consume. */
+  async isIdle(): Promise<boolean> {
+    const idle = await Promise.all([...this.lanes.values()].map((lane) => lane.hasCaughtUp()));
+    return idle.every(Boolean);
   }
 
   /** Calls back when every consumer is subscribed. A service whose handlers are not what the contracts say does not start. */

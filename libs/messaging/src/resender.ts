@@ -1,6 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { DAY_MS } from '@safeguard/contracts';
-import type { Clock } from '@safeguard/platform';
+import type { Clock, Repetition, Schedule } from '@safeguard/platform';
 import type { ChannelModel } from 'amqplib';
 import type { DataSource } from 'typeorm';
 import type { BrokerConnection, Kept } from './connection.js';
@@ -16,7 +16,7 @@ export class Resender implements Kept {
   private model: ChannelModel | undefined;
   private checked: ChannelModel | undefined;
   private checking: Promise<void> | undefined;
-  private timer: NodeJS.Timeout | undefined;
+  private checks: Repetition | undefined;
 
   constructor(
     private readonly connection: BrokerConnection,
@@ -24,6 +24,7 @@ export class Resender implements Kept {
     private readonly relay: OutboxRelay,
     private readonly messaging: Messaging,
     private readonly clock: Clock,
+    private readonly schedule: Schedule,
   ) {
     connection.keep(this);
   }
@@ -37,15 +38,16 @@ export class Resender implements Kept {
   open(model: ChannelModel): Promise<void> {
     this.model = model;
     this.checking = undefined;
-    this.timer ??= setInterval(() => {
+    this.checks ??= this.schedule.repeat(this.messaging.tuning.checkMarkerEveryMs, () => {
       this.checkSoon();
-    }, this.messaging.tuning.checkMarkerEveryMs).unref();
+      return Promise.resolve(0);
+    });
     this.checkSoon();
     return Promise.resolve();
   }
 
   async close(): Promise<void> {
-    clearInterval(this.timer);
+    await this.checks?.stop();
     await within(LAST_WORD_MS, this.checking);
   }
 

@@ -23,7 +23,7 @@ import { createService, newId, traceFrom } from '@safeguard/platform';
 import type { Override } from '@safeguard/platform';
 import { testSchema, until } from '@safeguard/testing';
 import { connect } from 'amqplib';
-import type { ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
+import type { Channel, ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
 import { envelopeHeaders } from '../src/envelope.js';
 import { MESSAGING_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
@@ -174,6 +174,12 @@ export interface EventOptions {
   readonly headers?: Record<string, unknown>;
 }
 
+/** Two round trips: deliveries that were under way at the first answer arrive before the second. */
+export async function catchUp(channel: Channel): Promise<void> {
+  await channel.checkExchange('amq.direct');
+  await channel.checkExchange('amq.direct');
+}
+
 /** A client of the broker's own, to look from outside and to send what our code never would. */
 export class Probe {
   private constructor(
@@ -192,6 +198,11 @@ export class Probe {
   async send(exchange: string, key: string, content: Buffer, properties: Record<string, unknown>): Promise<void> {
     this.channel.publish(exchange, key, content, { persistent: true, ...properties });
     await this.channel.waitForConfirms();
+  }
+
+  /** Waits until its taps have every message that the broker has confirmed so far. */
+  catchUp(): Promise<void> {
+    return catchUp(this.channel);
   }
 
   /** An event as another service would send it, with whatever is to be wrong about it. Returns its id. */

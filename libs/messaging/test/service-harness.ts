@@ -1,7 +1,7 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { MessageClass, ServiceName } from '@safeguard/contracts';
+import type { MessageClass } from '@safeguard/contracts';
 import { accountMark } from '@safeguard/contracts';
-import { Clock, createService, newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import type { ServiceOptions } from '@safeguard/platform';
 import { AdjustableClock, KEPT_ALIVE, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { DatabaseService, TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
@@ -9,9 +9,8 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { RabbitMqServer } from '../src/index.js';
-import { OutboxRelay } from '../src/outbox.relay.js';
-import { lanesOf } from '../src/topology.js';
-import { Probe, readyToSend } from './harness.js';
+import { drain, serviceWithoutTimers, settle } from './drain.js';
+import { Probe } from './harness.js';
 
 export type User = Parameters<TestIssuer['token']>[0];
 
@@ -33,10 +32,7 @@ export type Addresses = Pick<Ground, 'database' | 'vhost' | 'issuer'>;
 export abstract class ServiceHarness {
   private readonly seen = new Map<string, ConsumeMessage[]>();
 
-  protected constructor(
-    private readonly service: ServiceName,
-    private readonly ground: Ground,
-  ) {}
+  protected constructor(private readonly ground: Ground) {}
 
   protected static async groundOf(
     service: DatabaseService,
@@ -46,11 +42,9 @@ export abstract class ServiceHarness {
   ): Promise<Ground> {
     const [database, vhost, issuer] = await Promise.all([testDatabase(service, schema), testVhost(), testIssuer()]);
     const clock = new AdjustableClock(now);
-    const app = await createService(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
+    const app = await serviceWithoutTimers(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
     await app.startAllMicroservices();
     await app.listen(0, '127.0.0.1');
-    // The queues of its neighbours are declared by its publisher, in the background.
-    await readyToSend(app);
     await until(() => app.get(RabbitMqServer).consuming);
     const db = new pg.Pool({ connectionString: database.superUrl, max: 2 });
     db.on('error', () => undefined);
@@ -100,22 +94,21 @@ export abstract class ServiceHarness {
     return messages.map((message) => JSON.parse(message.content.toString()) as T).filter(holds);
   }
 
-  /** Nothing waits in the queue, nothing is in hand, everything has left. */
+  /** Waits until every message is handled and sent, and `left` has it. It runs no due work. */
   async settled(): Promise<void> {
-    const isEmpty = async () => (await this.rows('SELECT FROM outbox')).length === 0;
-    // Sent rows are deleted by the next sweep, which would take up to 400 ms to come.
-    const swept = () => this.app.get(OutboxRelay).sweepNow().then(isEmpty);
-    const hasLeft = () => until(async () => (await isEmpty()) || swept(), undefined, 'an empty outbox');
-    await hasLeft(); // first too: a service also hears what it says itself
-    for (const queue of lanesOf(this.service)) await until(async () => (await this.probe.depth(queue)) === 0, undefined, 'an empty queue');
-    const busy = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND state <> 'idle' AND pid <> pg_backend_pid()
-      AND backend_type = 'client backend'`;
-    // A handler that is still connecting to the database does not show there.
-    const isQuiet = async () => this.app.get(RabbitMqServer).idle && (await this.rows(busy)).length === 0;
-    for (let quiet = 0; quiet < 4; quiet = (await isQuiet()) ? quiet + 1 : 0) {
-      await new Promise((resolve) => setTimeout(resolve, 15));
-    }
-    await hasLeft();
+    await settle([this.app]);
+    await this.probe.catchUp();
+  }
+
+  /** As `settled`, and runs due work until none is left. */
+  async drain(): Promise<void> {
+    await drain(this.app, { idle: () => this.idle() });
+    await this.probe.catchUp();
+  }
+
+  /** Waits for work that a task has begun and left running. */
+  protected idle(): Promise<void> {
+    return Promise.resolve();
   }
 
   async call(

@@ -4,6 +4,8 @@ export * from './config.js';
 export * from './declared/conforms.js';
 export * from './due/due-tasks.js';
 export * from './due/portions.js';
+export { Schedule } from './due/schedule.js';
+export type { Repetition } from './due/schedule.js';
 export { declaredFields, isRecord } from './declared/declared-fields.js';
 export type { Constructor } from './declared/declared-fields.js';
 export * from './health/readiness-checks.js';

@@ -1,11 +1,12 @@
 import { Global, Module } from '@nestjs/common';
 import { Clock, SystemClock } from './clock.js';
+import { Schedule, TimerSchedule } from './due/schedule.js';
 import { ReadinessChecks } from './health/readiness-checks.js';
 
-/** What every service finds without asking: the clock and its readiness. */
+/** What every service finds without asking: the clock, the schedule of its background work and its readiness. */
 @Global()
 @Module({
-  providers: [{ provide: Clock, useClass: SystemClock }, ReadinessChecks],
-  exports: [Clock, ReadinessChecks],
+  providers: [{ provide: Clock, useClass: SystemClock }, { provide: Schedule, useClass: TimerSchedule }, ReadinessChecks],
+  exports: [Clock, Schedule, ReadinessChecks],
 })
 export class PlatformModule {}

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { addDays, dayOf } from '@safeguard/contracts';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
@@ -10,6 +10,7 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
 import pg from 'pg';
 import request from 'supertest';
+import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
 import { importInform2025 } from '../../test/inform-2025.js';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
@@ -215,7 +216,7 @@ describe('over HTTP', () => {
       COUNTRY_RISK_SNAPSHOT: 'false',
       AUDIT_KEY_FILE: testAuditKeyFile(),
     });
-    app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, clock]]);
     await importInform2025(app);
     await declareTopology(vhost.url);
     probe = await Probe.open(vhost.url);

@@ -1,7 +1,8 @@
 import { COUNTRIES } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
-import { metrics } from '@safeguard/platform';
+import { metrics, Schedule } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
+import type { ManualSchedule } from '@safeguard/testing';
 import { FeedServer, gdacsFeed } from '../../test/feed-server.js';
 import type { GdacsEvent, Publisher } from '../../test/feed-server.js';
 import { RunningService } from '../../test/running-service.js';
@@ -20,7 +21,6 @@ const restart = async (settings: object = {}): Promise<void> => {
     ...WITHOUT_FIGURES,
     ...server.settings('true'),
     COUNTRY_RISK_FEED_TOKENS: tokens,
-    COUNTRY_RISK_FEED_POLL_MS: '0',
     ...settings,
   });
 };
@@ -34,7 +34,7 @@ afterAll(() => Promise.all([service.stop(), server.stop()]));
 
 const now = (): Date => service.clock.now();
 const today = (): string => now().toISOString().slice(0, 10);
-const runDue = (): Promise<void> => service.app.get(FeedWorker).runDue();
+const runDue = () => service.app.get(FeedWorker).runDue();
 const onlyDue = (source: string) =>
   service.rows(`UPDATE feed_state SET due_at = CASE WHEN source = $1 THEN $2::timestamptz ELSE '2100-01-01' END`, [source, now()]);
 
@@ -341,9 +341,11 @@ describe('the schedule', () => {
     server.serve('gdacs', () => undefined);
     const before = server.requests.length;
     await onlyDue('gdacs');
-    await restart({ COUNTRY_RISK_FEEDS: 'gdacs', COUNTRY_RISK_FEED_POLL_MS: '10' });
+    await restart({ COUNTRY_RISK_FEEDS: 'gdacs' });
+    const fetching = service.app.get<Schedule, ManualSchedule>(Schedule).runAll();
     await until(() => server.requests.length > before);
     await restart();
+    await fetching;
     expect(await statusOf('gdacs')).toMatchObject({ state: 'current', nextAttemptAt: now().toISOString() });
   });
 });

@@ -20,7 +20,7 @@ async function effectOf(apply: () => Promise<{ status: number }>): Promise<objec
     service.rows<{ ref: string; digest: string }>('SELECT case_ref AS ref, outcome_digest AS digest FROM reviewed_return');
   const before = new Map((await outcomes()).map(({ ref, digest }) => [ref, digest]));
   expect((await apply()).status).toBeLessThan(300);
-  await service.settled();
+  await service.drain();
   const changed = (await outcomes()).filter(({ ref, digest }) => before.get(ref) !== digest);
   const suspended = changed.filter(({ ref }) => approved.delete(ref));
   return { changedReturns: roundedUp(changed.length), suspendedApprovals: roundedUp(suspended.length) };
@@ -39,7 +39,7 @@ beforeAll(async () => {
   await register(7, 2, ALBANIA, { transitCountries: ['UA'] });
   await register(11, 6, ALBANIA, { transitCountries: ['TR'] });
   await apply(await previewStability(45));
-  await service.settled();
+  await service.drain();
 }, 60_000);
 afterAll(() => service.stop());
 

@@ -7,7 +7,7 @@ import { messageOf, ReturnSubmitted } from '@safeguard/contracts';
 import type { Facts } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import {
   AdjustableClock,
   baselineEvidence,
@@ -22,6 +22,7 @@ import {
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
 import { ProfileService } from '../country/profile.service.js';
@@ -106,7 +107,7 @@ describe('impact', () => {
       COUNTRY_RISK_DEMONSTRATION: 'true',
       COUNTRY_RISK_SNAPSHOT: 'false',
     });
-    app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, clock]]);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();
     await app.get(RulebookService).adoptShipped();

@@ -84,7 +84,7 @@ test('leaving the demonstration reviews returns again without invented values, a
   expect(valuesOf(after.destination)).toContainEqual(expect.objectContaining({ edition: 'Mid 2025 v0.7.1', origin: 'original' }));
 
   await service.app.get(EmbeddedLoader).takeIn();
-  await service.settled();
+  await service.drain();
   expect(alerts.filter(({ code }) => code === 'AL-46')).toMatchObject([
     { reasons: ['invented-indicators'], audience: [{ role: 'operator' }] },
   ]);

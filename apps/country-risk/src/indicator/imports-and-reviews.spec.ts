@@ -64,7 +64,7 @@ describe('imports and the returns they touch', () => {
     expect(france?.snapshot).not.toMatch(/(conflicts|advisories)-looked-up/);
     const stopped = await service.reviewOf(albania.caseRef, ({ version }) => version > 1);
     expect(stopped.safeguards.find(({ code }) => code === 'SG-11')).toMatchObject({ status: 'open' });
-    await service.settled();
+    await service.drain();
     expect(await service.rows('SELECT review_version AS v FROM reviewed_return ORDER BY country')).toEqual([{ v: 2 }, { v: 2 }]);
   });
 
@@ -99,7 +99,7 @@ describe('imports and the returns they touch', () => {
     const [first] = await service.submit([before]);
     expect(await imported('orange', over('Armenia', 'Orange'))).toEqual([]);
     await imported('first', over('Armenia', 'Red'));
-    await service.settled();
+    await service.drain();
     expect((await service.ask(first!)).stands).toBe(false);
     const reviews = [first!, await service.reviewOf(before.caseRef, ({ version }) => version > 1), ...(await service.submit([after]))];
     const open = reviews.map(({ safeguards }) => safeguards.filter(({ status }) => status === 'open').map(({ code }) => code));

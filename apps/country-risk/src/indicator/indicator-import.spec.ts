@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
 import { importInform2025 } from '../../test/inform-2025.js';
 import writeXlsxFile from 'write-excel-file/node';
 import { MAIN, sheets, workbook } from '../../test/inform-sheets.js';
@@ -33,7 +34,7 @@ describe('over HTTP', () => {
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       COUNTRY_RISK_SNAPSHOT: 'false',
     });
-    app = await createService(countryRiskOptions(config), [[Clock, new AdjustableClock('2026-02-01T00:00:00Z')]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, new AdjustableClock('2026-02-01T00:00:00Z')]]);
     await importInform2025(app);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();

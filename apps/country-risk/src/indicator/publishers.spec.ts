@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { COUNTRIES } from '@safeguard/contracts';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
 import { importInform2025 } from '../../test/inform-2025.js';
 import { damagesOf } from '../../test/damages.js';
 import { csvOf, SAMPLE_TABLES } from '../../test/sample-files.js';
@@ -39,7 +40,7 @@ describe('imports of publishers', () => {
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
       COUNTRY_RISK_SNAPSHOT: 'false',
     });
-    app = await createService(countryRiskOptions(config), [[Clock, clock]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, clock]]);
     await importInform2025(app);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();

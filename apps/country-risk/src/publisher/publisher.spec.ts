@@ -120,7 +120,7 @@ test('a later edition with moved columns is previewed and applied as an ordinary
   });
   expect((await service.enter(`${path}/application`, {})).body.changedCountries).toEqual(['GE']);
   expect((await ruleOfLaw('GE')).level).toBe('high');
-  await service.settled();
+  await service.drain();
 });
 
 test('withdrawing takes two analysts and restores the levels; every earlier review still replays', async () => {

@@ -53,7 +53,7 @@ test('an event in one region: its returns are judged again and told, those of ot
   expect((await crisis('AM', 'AM-ER')).status).toBe(201);
   const again = await service.reviewOf(near.caseRef, ({ version }) => version === 2);
   expect(again.safeguards.filter(({ status }) => status === 'open').map(({ code }) => code)).toContain('SG-11');
-  await service.settled();
+  await service.drain();
   expect(await service.ask(reviewNear!)).toMatchObject({ stands: false, reasons: ['review-superseded'] });
   expect(await service.ask(reviewFar!)).toEqual({ stands: true, reasons: [] });
   expect(toldOf(far.caseRef)).toHaveLength(1);
@@ -63,7 +63,7 @@ test('an event in one region: its returns are judged again and told, those of ot
 
 test('no country is settled without a comparison that a return leads to or passes, or by which a review is in the making', async () => {
   await service.submit([onRecord({ destinationCountry: 'PE', destinationRegion: null }, { transitCountries: ['BR'] })]);
-  await service.settled();
+  await service.drain();
   const comparisons = service.app.get(ComparisonService);
   const changed = ['CL', 'PE', 'BR', 'BO'].map((country) => ({ country, version: 1, settledVersion: 0, hasTurned: false }));
   const found = await service.app.get(Transactions).run(SYSTEM, async (tx) => {
@@ -79,7 +79,7 @@ test('returns that read alike share a verdict, and each has a review of its own 
   await service.submit([...alike, other]);
   expect((await crisis('AL', null)).status).toBe(201);
   await Promise.all([...alike, other].map(({ caseRef }) => service.reviewOf(caseRef, ({ version }) => version === 2)));
-  await service.settled();
+  await service.drain();
   const digests = new Set(alike.map(({ caseRef }) => toldOf(caseRef).at(-1)?.outcomeDigest));
   expect(digests.size).toBe(1);
   expect(digests.has(toldOf(other.caseRef).at(-1)?.outcomeDigest)).toBe(false);
@@ -148,7 +148,7 @@ test('a return that can share no verdict is not taken to come out as before', as
   const to = { destinationCountry: 'UY', destinationRegion: 'UY-MO' };
   const [alike, turned, signedOtherwise] = [onRecord(to), onRecord(to), onRecord(to)];
   await service.submit([alike, turned, signedOtherwise]);
-  await service.settled();
+  await service.drain();
   const { profile_version: version } = await newest(alike.caseRef);
   await service.rows(`UPDATE reviewed_return SET profile_version = 0 WHERE country = 'UY'`);
   await service.rows('UPDATE reviewed_return SET signature_ends = $2 WHERE case_ref = $1', [turned.caseRef, TODAY]);
@@ -163,7 +163,7 @@ test('papers that one return gains during a comparison count for no other that h
   const to = { destinationCountry: 'PY', destinationRegion: 'PY-1' };
   const alike = Array.from({ length: 2 }, () => onRecord({ ...to, evidence: [] }, { boundByOath: 'unknown' }));
   await service.submit(alike);
-  await service.settled();
+  await service.drain();
   const renewals = service.app.get(RenewalService);
   const inputsOf = renewals.inputsOf.bind(renewals);
   let revised: string | undefined;
@@ -175,15 +175,16 @@ test('papers that one return gains during a comparison count for no other that h
     return inputsOf(tx, cases);
   };
   await crisis('PY', null);
-  await until(() => revised !== undefined);
+  await service.drain();
+  expect(revised).toBeDefined();
   const other = alike.find(({ caseRef }) => caseRef !== revised)!;
   expect(isOpen(await service.reviewOf(other.caseRef, ({ version }) => version === 2), 'SG-20')).toBe(true);
-  await service.settled();
+  await service.drain();
 });
 
 test('a review that her own file does not bear out stands for no signature, and is made again', async () => {
   const [ready, lacking] = await service.submit([onRecord(), onRecord({ evidence: [] })]);
-  await service.settled();
+  await service.drain();
   await service.rows('UPDATE reviewed_return SET outcome_digest = $2, closed_at_revision = revision WHERE case_ref = $1', [
     lacking!.caseRef,
     ready!.outcomeDigest,
@@ -199,7 +200,8 @@ test('one case that cannot be reviewed holds up no other, and nobody is approved
   const [review] = await service.submit([broken, ...sound]);
   await service.rows('UPDATE review_input SET input = $2 WHERE case_ref = $1', [broken.caseRef, 'no JSON']);
   expect((await crisis('MD', null)).status).toBe(201);
-  await Promise.all(sound.map(({ caseRef }) => service.reviewOf(caseRef, ({ version }) => version === 2)));
+  await service.drain();
+  for (const { caseRef } of sound) await service.reviewOf(caseRef, ({ version }) => version === 2);
   expect((await service.ask(review!)).reasons).toContain('profile-changed');
   await service.rows('UPDATE reviewed_return SET closed_at_revision = revision WHERE case_ref = $1', [broken.caseRef]);
   await service.rows('DELETE FROM review_input WHERE case_ref = $1', [broken.caseRef]);
@@ -211,16 +213,18 @@ test('destinations that cannot be settled keep no other from its reviews, and fo
     onRecord({ destinationCountry: region.slice(0, 2), destinationRegion: region }),
   );
   await service.submit(cases);
-  await service.settled();
+  await service.drain();
   await service.rows(`CREATE FUNCTION too_slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE query_canceled; END $$`);
   await service.rows(
     `CREATE TRIGGER too_slow BEFORE UPDATE ON reviewed_return FOR EACH ROW WHEN (NEW.country IN ('BA', 'KG')) EXECUTE FUNCTION too_slow()`,
   );
   for (const country of ['BA', 'KG', 'UZ']) await crisis(country, null);
-  const renewed = ({ caseRef }: { caseRef: string }) => service.reviewOf(caseRef, ({ version }) => version === 2);
-  await renewed(cases[2]!);
+  const renewed = () => cases.map(({ caseRef }) => service.told.some((review) => review.caseRef === caseRef && review.version === 2));
+  await service.drain();
+  expect(renewed()).toEqual([false, false, true]);
   await service.rows('DROP FUNCTION too_slow CASCADE');
-  await Promise.all(cases.map(renewed));
+  // What failed is tried again after a rest.
+  await until(() => service.drain().then(() => renewed().every(Boolean)));
 });
 
 test('a new rulebook makes new reviews for open returns and leaves the old ones; only other outcomes are told', async () => {
@@ -234,7 +238,7 @@ test('a new rulebook makes new reviews for open returns and leaves the old ones;
     rule.code === 'SG-05' ? { ...rule, title: `${rule.title}, in other words` } : rule;
   await service.app.close();
   await service.run(compileRulebook({ ...content, safeguards: content.safeguards.map(reworded) }));
-  await service.settled();
+  await service.drain();
   const [renewed] = await service.rows<{ rulebook_digest: string; cause: string; outcome_digest: string }>(
     'SELECT rulebook_digest, cause, outcome_digest FROM risk_review WHERE case_ref = $1 AND version = 2',
     [plain.caseRef],
@@ -252,7 +256,7 @@ test('a new rulebook makes new reviews for open returns and leaves the old ones;
   await service.run(compileRulebook({ ...content, safeguards: content.safeguards.map(advisory) }));
   const told = await service.reviewOf(plain.caseRef, ({ version }) => version === 3);
   expect(told.outcomeDigest).not.toBe(before!.outcomeDigest);
-  await service.settled();
+  await service.drain();
   expect(await service.ask(before!)).toMatchObject({ stands: false });
   expect(await replayed()).toBeGreaterThan(stored.length);
 });

@@ -44,7 +44,7 @@ test('every stored review replays to the same bytes from another process, in oth
     source: 'invented',
     from: TODAY,
   });
-  await service.settled();
+  await service.drain();
   const [stored] = await service.rows<{ n: number }>('SELECT count(*)::int AS n FROM risk_review');
   expect(stored!.n).toBeGreaterThan(CASES);
   for (const env of [

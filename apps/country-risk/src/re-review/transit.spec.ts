@@ -23,7 +23,7 @@ test('a crisis in a country on the way overtakes the assessment (EV-01): only re
     expect(openOf(again)).toEqual(expect.arrayContaining(['SG-01', 'SG-02']));
     expect(await service.ask(again)).toEqual({ stands: true, reasons: [] });
   }
-  await service.settled();
+  await service.drain();
   expect((await service.ask(before[0]!)).stands).toBe(false);
   for (const review of before.slice(2)) expect(await service.ask(review)).toEqual({ stands: true, reasons: [] });
   expect(service.told.filter(({ version }) => version > 1)).toHaveLength(2);
@@ -64,7 +64,7 @@ test('a crisis that is known to begin later counts as soon as who sets out could
   const passing = through(['RO']);
   const [first] = await service.submit([passing]);
   expect((await crisis('RO', { from: '2026-11-27' })).status).toBe(201);
-  await service.settled();
+  await service.drain();
   expect(await service.ask(first!)).toEqual({ stands: true, reasons: [] });
   service.clock.advance({ days: 3 });
   const again = await service.reviewOf(passing.caseRef, ({ version }) => version === 2);

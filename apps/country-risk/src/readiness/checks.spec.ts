@@ -65,7 +65,7 @@ test('a finding enters an event and raises its alert; a later check that finds n
   expect((await record(['AL'], { ...ALL_CLEAR, ...findings })).body).toMatchObject({ eventIds: { length: 2 } });
   await until(() => Promise.resolve(alerts.find(({ code, country }) => code === 'AL-08' && country === 'AL')));
   expect((await record(['AL'])).status).toBe(201);
-  await service.settled();
+  await service.drain();
   expect(openOf(await service.reviewOf(file.caseRef, ({ version }) => version === 2))).toEqual(expect.arrayContaining(['SG-11', 'SG-14']));
   expect(await awaited('AL')).toMatchObject({ checks: [], reports: ['crisisEvent'] });
   expect((await readinessOf('AL')).events).toEqual([

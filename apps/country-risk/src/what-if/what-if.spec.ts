@@ -3,7 +3,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { messageOf, ReturnSubmitted } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, loadConfig } from '@safeguard/platform';
 import {
   AdjustableClock,
   baselineEvidence,
@@ -18,6 +18,7 @@ import {
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import pg from 'pg';
 import request from 'supertest';
+import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { countryRiskOptions } from '../country-risk.service-options.js';
 import { SCHEMA } from '../database/index.js';
@@ -43,7 +44,7 @@ describe('asking the rulebook', () => {
       COUNTRY_RISK_SNAPSHOT: 'false',
       COUNTRY_RISK_AUTHORITY_STATES: JSON.stringify({ 'authority-south': 'IT' }),
     });
-    app = await createService(countryRiskOptions(config), [[Clock, new AdjustableClock(`${TODAY}T09:00:00Z`)]]);
+    app = await serviceWithoutTimers(countryRiskOptions(config), [[Clock, new AdjustableClock(`${TODAY}T09:00:00Z`)]]);
     db = new pg.Client({ connectionString: database.superUrl });
     await db.connect();
     // What loading the demonstration says has left.

@@ -20,6 +20,7 @@ import {
   SELIM,
   sign,
 } from '../../test/case-file.js';
+import { setGuardClock } from '../../test/database.js';
 import type { CaseFile, Given, SignatureGiven, Signer } from '../../test/case-file.js';
 import {
   acts,
@@ -147,7 +148,7 @@ describe('blocking conditions', () => {
   });
 
   test.each([
-    ['has run out', `valid_until = now()`],
+    ['has run out', `valid_until = guard_now()`],
     ['begins after the first day of travel', `covers_from = '${dayFromNow(22)}'`],
     ['ends before the last', `covers_to = '${dayFromNow(22)}'`],
     ['names a null for a service', `services = '{NULL}'`],
@@ -175,7 +176,7 @@ describe('blocking conditions', () => {
     const file = await given();
     const objectionId = randomUUID();
     await acts.query(
-      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'monitor-rapporteur', now(), $3)`,
+      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'monitor-rapporteur', guard_now(), $3)`,
       [objectionId, file.returnId, await act(acts, file.returnId, 'object')],
     );
     await refused(approve(acts, file), file, /G-07/);
@@ -183,7 +184,7 @@ describe('blocking conditions', () => {
       await becomes(acts, SELIM);
       return acts.query(
         `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
-         VALUES (gen_random_uuid(), $1, $2, $3, $4, $5, 'senior-officer', now(), $6)`,
+         VALUES (gen_random_uuid(), $1, $2, $3, $4, $5, 'senior-officer', guard_now(), $6)`,
         [objectionId, file.returnId, revision, outcome, SELIM.user, await act(acts, file.returnId, 'resolve-objection')],
       );
     };
@@ -199,7 +200,7 @@ describe('blocking conditions', () => {
     await expect(resolve('answered', 2)).rejects.toThrow(/answered by new evidence/);
     await outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-       VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $2)`,
+       VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
       [file.returnId, await act(acts, file.returnId, 'add-evidence')],
     );
     await resolve('answered', 2);
@@ -213,14 +214,14 @@ describe('blocking conditions', () => {
     const approvalId = await approve(acts, file, [SARA]);
     const objectionId = randomUUID();
     await acts.query(
-      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'm', now(), $3)`,
+      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'm', guard_now(), $3)`,
       [objectionId, file.returnId, await act(acts, file.returnId, 'object')],
     );
     const resolve = async (signer: Signer): Promise<unknown> => {
       await becomes(acts, signer);
       return acts.query(
         `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
-         VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', now(), $4)`,
+         VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', guard_now(), $4)`,
         [objectionId, file.returnId, signer.user, await act(acts, file.returnId, 'resolve-objection')],
       );
     };
@@ -235,7 +236,7 @@ describe('blocking conditions', () => {
   test('G-08: a stop or a suspension order blocks', async () => {
     const file = await given();
     await acts.query(
-      `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', now(), $2)`,
+      `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', guard_now(), $2)`,
       [file.returnId, await act(acts, file.returnId, 'stop')],
     );
     await refused(approve(acts, file), file, /G-08/);
@@ -252,7 +253,7 @@ describe('blocking conditions', () => {
     const end = (client: pg.Client): Promise<unknown> =>
       client.query(
         `INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at)
-         VALUES ($1, current_setting('app.user_id'), 'The ministry has taken its order back.', now())`,
+         VALUES ($1, current_setting('app.user_id'), 'The ministry has taken its order back.', guard_now())`,
         [orderId],
       );
     await expect(end(await connections.open('intake_acts', { organisation: 'authority-south' }))).rejects.toThrow(/row-level security/);
@@ -290,7 +291,14 @@ describe('signatures (G-01)', () => {
     await approve(acts, file);
     await inTransaction(acts, async () => {
       await revise(acts, file.returnId, 2, { additive: true });
-      const paper = { kind, outcome: 'favourable', basis: 'issued', issuer_role: 'assessor', issuer_user: OLGA.user, valid_from: 'today' };
+      const paper = {
+        kind,
+        outcome: 'favourable',
+        basis: 'issued',
+        issuer_role: 'assessor',
+        issuer_user: OLGA.user,
+        valid_from: dayFromNow(0),
+      };
       await record(file, 'evidence', { ...paper, evidence_id: randomUUID(), revision: 2 });
       await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     });
@@ -304,7 +312,7 @@ describe('signatures (G-01)', () => {
     const file = await given();
     const actId = await act(acts, file.returnId, 'reconfirm');
     const sign = `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
-      VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', now(), $3)`;
+      VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', guard_now(), $3)`;
     await expect(acts.query(sign, [file.returnId, OLGA.user, actId])).rejects.toMatchObject({ constraint: 'decision_reasons' });
   });
 
@@ -314,7 +322,7 @@ describe('signatures (G-01)', () => {
     await refused(
       acts.query(
         `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, review_id, outcome_digest, decided_at, act_id)
-         VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'approve', 'sara.senior', 'senior-officer', $2, $3, now(), $4)`,
+         VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'approve', 'sara.senior', 'senior-officer', $2, $3, guard_now(), $4)`,
         [file.returnId, file.reviewId, DIGEST, actId],
       ),
       file,
@@ -326,7 +334,7 @@ describe('signatures (G-01)', () => {
     const file = await given();
     await outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-       VALUES ($1, gen_random_uuid(), 1, 'EV-01', 'favourable', 'issued', 'assessor', $2, current_date, $3)`,
+       VALUES ($1, gen_random_uuid(), 1, 'EV-01', 'favourable', 'issued', 'assessor', $2, guard_now()::date, $3)`,
       [file.returnId, OLGA.user, await act(acts, file.returnId, 'add-evidence')],
     );
     await refused(approve(acts, file), file, /separation-of-duties/);
@@ -337,13 +345,13 @@ describe('signatures (G-01)', () => {
     const file = await given();
     const objectionId = randomUUID();
     await acts.query(
-      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'monitor-rapporteur', now(), $3)`,
+      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'monitor-rapporteur', guard_now(), $3)`,
       [objectionId, file.returnId, await act(acts, file.returnId, 'object')],
     );
     await becomes(acts, SARA);
     await acts.query(
       `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
-       VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', now(), $4)`,
+       VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', guard_now(), $4)`,
       [objectionId, file.returnId, SARA.user, await act(acts, file.returnId, 'resolve-objection')],
     );
     await refused(approve(acts, file, [SARA]), file, /separation-of-duties/);
@@ -355,7 +363,7 @@ describe('signatures (G-01)', () => {
       const stopId = randomUUID();
       await becomes(acts, OMAR);
       await acts.query(
-        `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, cause, stopped_at, act_id) VALUES ($1, $2, $3, 'officer', 'stop', now(), $4)`,
+        `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, cause, stopped_at, act_id) VALUES ($1, $2, $3, 'officer', 'stop', guard_now(), $4)`,
         [stopId, file.returnId, OMAR.user, await act(acts, file.returnId, 'stop')],
       );
       return stopId;
@@ -364,7 +372,7 @@ describe('signatures (G-01)', () => {
       await becomes(acts, { user });
       const actId = await act(acts, file.returnId, 'end-stop');
       return client.query(
-        `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, 'senior-officer', now(), $4)`,
+        `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, 'senior-officer', guard_now(), $4)`,
         [stopId, file.returnId, user, actId],
       );
     };
@@ -407,11 +415,11 @@ describe('signatures (G-01)', () => {
   test('the second signature comes within T-06 of the first', async () => {
     const file = await given({ level: 'high' });
     const owner = await connections.open('owner');
-    await owner.query(`UPDATE guard_clock SET "offset" = '-20 days'`);
+    await setGuardClock(owner, '-20 days');
     const early = await addReview(projections, file, { version: 2, level: 'high', validFor: '60 days' });
     const before = { ...file, reviewId: early };
     await sign(acts, before, OLGA);
-    await owner.query(`UPDATE guard_clock SET "offset" = '0'`);
+    await setGuardClock(owner);
     await refused(sign(acts, before, SARA, { step: 'second' }), file, /G-01/);
   });
 
@@ -426,7 +434,7 @@ describe('signatures (G-01)', () => {
     const file = await given();
     await acts.query(
       `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
-       VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', now(), $3)`,
+       VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', guard_now(), $3)`,
       [file.returnId, OLGA.user, await act(acts, file.returnId, 'refuse')],
     );
     await refused(approve(acts, file, [OLGA], { attempt: 2 }), file, /ended/);
@@ -500,7 +508,7 @@ describe('carrying an approval over', () => {
       ({ returnId }, actId) =>
         acts.query(
           `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-           VALUES ($1, gen_random_uuid(), 2, 'EV-17', 'adverse', 'issued', 'physician', current_date, $2)`,
+           VALUES ($1, gen_random_uuid(), 2, 'EV-17', 'adverse', 'issued', 'physician', guard_now()::date, $2)`,
           [returnId, actId],
         ),
     ],
@@ -603,7 +611,7 @@ describe('carrying an approval over', () => {
     await becomes(acts, SARA);
     await acts.query(
       `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
-       VALUES (gen_random_uuid(), $1, 1, 2, 'first', 'refuse', $2, $3, now(), $4)`,
+       VALUES (gen_random_uuid(), $1, 1, 2, 'first', 'refuse', $2, $3, guard_now(), $4)`,
       [file.returnId, SARA.user, SARA.role, await act(acts, file.returnId, 'refuse')],
     );
     await becomes(acts, SELIM);
@@ -630,9 +638,10 @@ describe('carrying an approval over', () => {
     const required = [...EIGHT, 'SV-03'];
     const file = await given({ required, confirmed: required });
     const continues = await approve(acts, file);
-    await projections.query(`UPDATE support_confirmation SET status = 'withdrawn', version = 2, received_at = now() WHERE return_id = $1`, [
-      file.returnId,
-    ]);
+    await projections.query(
+      `UPDATE support_confirmation SET status = 'withdrawn', version = 2, received_at = guard_now() WHERE return_id = $1`,
+      [file.returnId],
+    );
     await addConfirmation(projections, file.returnId, required);
     await expect(reconfirm(file, continues)).rejects.toThrow(/not cleared: housed-elsewhere$/);
   });
@@ -640,10 +649,10 @@ describe('carrying an approval over', () => {
   test('re-confirmation at level high needs a senior officer', async () => {
     const file = await given({ level: 'high' });
     const approvalId = await approve(acts, file, [OLGA, SARA]);
-    await acts.query(`INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-08}', now())`, [
-      file.returnId,
-      approvalId,
-    ]);
+    await acts.query(
+      `INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-08}', guard_now())`,
+      [file.returnId, approvalId],
+    );
     await expect(reconfirm(file, approvalId, OMAR)).rejects.toThrow(/G-01/);
     await reconfirm(file, approvalId, SELIM);
     expect(await seen(file)).toMatchObject({ standing: 1 });
@@ -656,8 +665,8 @@ describe('carrying an approval over', () => {
       const actId = await act(acts, file.returnId, end === 'closing' ? 'close' : 'withdraw');
       await acts.query(
         end === 'closing'
-          ? `INSERT INTO closing (closing_id, return_id, reason, closed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'duplicate', now(), now(), $2)`
-          : `INSERT INTO withdrawal (withdrawal_id, return_id, by, withdrawn_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'person', now(), now(), $2)`,
+          ? `INSERT INTO closing (closing_id, return_id, reason, closed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'duplicate', guard_now(), guard_now(), $2)`
+          : `INSERT INTO withdrawal (withdrawal_id, return_id, by, withdrawn_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'person', guard_now(), guard_now(), $2)`,
         [file.returnId, actId],
       );
       expect(await seen(file)).toMatchObject({ standing: 0 });
@@ -684,7 +693,7 @@ describe('concurrency', () => {
       'an objection',
       async (client, file) =>
         client.query(
-          `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES (gen_random_uuid(), $1, 1, 'm', 'monitor', 'm', now(), $2)`,
+          `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES (gen_random_uuid(), $1, 1, 'm', 'monitor', 'm', guard_now(), $2)`,
           [file.returnId, await act(client, file.returnId, 'object')],
         ),
       'acts',
@@ -693,7 +702,7 @@ describe('concurrency', () => {
       'a stop',
       async (client, file) =>
         client.query(
-          `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', now(), $2)`,
+          `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', guard_now(), $2)`,
           [file.returnId, await act(client, file.returnId, 'stop')],
         ),
       'acts',
@@ -702,7 +711,7 @@ describe('concurrency', () => {
       'a last look that fails',
       async (client, file) =>
         client.query(
-          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', now(), $2)`,
+          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', guard_now(), $2)`,
           [file.returnId, await act(client, file.returnId, 'recheck')],
         ),
       'acts',
@@ -723,7 +732,7 @@ describe('concurrency', () => {
   afterEach(async () => {
     await outside.query(
       `INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at)
-       SELECT suspension_order_id, 'm', 'Ended for the next test.', now() FROM suspension_order ON CONFLICT DO NOTHING`,
+       SELECT suspension_order_id, 'm', 'Ended for the next test.', guard_now() FROM suspension_order ON CONFLICT DO NOTHING`,
     );
   });
 
@@ -756,7 +765,7 @@ describe('concurrency', () => {
     };
     await whileRevised(2, () => orderSuspension(other, { id }));
     expect(await seen(file)).toMatchObject({ state: 'suspended' });
-    const end = `INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, 'm', 'The danger there is over at last.', now())`;
+    const end = `INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, 'm', 'The danger there is over at last.', guard_now())`;
     await whileRevised(3, async () => (await connections.open('super')).query(end, [id]));
     const woken = await outside.query('SELECT FROM planned_return WHERE return_id = $1 AND next_change_at IS NOT NULL', [file.returnId]);
     expect(woken.rowCount).toBe(1);
@@ -789,7 +798,7 @@ function orderSuspension(client: pg.Client, order: { id?: string; organisation?:
   return client.query(
     `INSERT INTO suspension_order (suspension_order_id, organisation, country, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
      VALUES ($1, coalesce($2, current_setting('app.organisation')), $3, 'authority', current_setting('app.user_id'), 'senior-officer',
-       current_setting('app.organisation'), 'The ministry has suspended returns.', now())`,
+       current_setting('app.organisation'), 'The ministry has suspended returns.', guard_now())`,
     [order.id ?? randomUUID(), order.organisation ?? null, order.country === undefined ? 'NG' : order.country],
   );
 }

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { testDatabase, untilWaitingForLock } from '@safeguard/testing';
+import { untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import fc from 'fast-check';
 import type pg from 'pg';
+import { intakeDatabase } from '../../test/database.js';
 import {
   act,
   addPaper,
@@ -26,7 +27,6 @@ import { departureRows } from '../../test/departure-rows.js';
 import type { Way } from '../../test/departure-rows.js';
 import { safeguards } from '../../test/standing.js';
 import { daysToObject } from '../travel/notified/objection-window.js';
-import { SCHEMA } from './index.js';
 
 let database: TestDatabase;
 let connections: Connections;
@@ -36,7 +36,7 @@ let outside: pg.Client;
 let owner: pg.Client;
 
 beforeAll(async () => {
-  database = await testDatabase('intake', SCHEMA);
+  database = await intakeDatabase();
   connections = new Connections(database);
   [acts, projections, outside, owner] = await Promise.all([
     connections.open('intake_acts'),
@@ -101,7 +101,7 @@ test('an honest departure passes, and arrival and follow-up after it', async () 
     /do not justify/,
   );
   await projections.query(
-    `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at) VALUES ($1, 1, 'confirmed', gen_random_uuid(), $2, '{}', now())`,
+    `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at) VALUES ($1, 1, 'confirmed', gen_random_uuid(), $2, '{}', guard_now())`,
     [file.returnId, hours(9)],
   );
   await projections.query(`UPDATE planned_return SET state = 'arrived' WHERE return_id = $1`, [file.returnId]);
@@ -132,7 +132,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
     'G-07 an objection stands',
     async ({ file }) =>
       acts.query(
-        `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES (gen_random_uuid(), $1, 1, 'm', 'monitor', 'm', now(), $2)`,
+        `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES (gen_random_uuid(), $1, 1, 'm', 'monitor', 'm', guard_now(), $2)`,
         [file.returnId, await act(acts, file.returnId, 'object')],
       ),
     /G-07/,
@@ -141,7 +141,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
     'G-08 a stop by phone',
     async ({ file }) =>
       acts.query(
-        `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'g', 'guardian', now(), $2)`,
+        `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'g', 'guardian', guard_now(), $2)`,
         [file.returnId, await act(acts, file.returnId, 'stop')],
       ),
     /G-08/,
@@ -150,7 +150,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
     'she has withdrawn',
     async ({ file }) =>
       acts.query(
-        `INSERT INTO withdrawal (withdrawal_id, return_id, by, withdrawn_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'person', now(), now(), $2)`,
+        `INSERT INTO withdrawal (withdrawal_id, return_id, by, withdrawn_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, 'person', guard_now(), guard_now(), $2)`,
         [file.returnId, await act(acts, file.returnId, 'withdraw')],
       ),
     /ended/,
@@ -158,7 +158,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
   [
     'the approval is suspended, whatever the state says',
     ({ file, approvalId }) =>
-      acts.query(`INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-08}', now())`, [
+      acts.query(`INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ($1, $2, '{G-08}', guard_now())`, [
         file.returnId,
         approvalId,
       ]),
@@ -262,9 +262,10 @@ test('nobody leaves on a file that does not say who travels: an earlier refusal 
   await recheck(file);
   await refused(depart(file, approvalId), file, /not-identified/);
   await addPerson(acts, file);
-  await acts.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES (gen_random_uuid(), $1, 'accompanying', now())`, [
-    file.returnId,
-  ]);
+  await acts.query(
+    `INSERT INTO person (person_ref, return_id, role, added_at) VALUES (gen_random_uuid(), $1, 'accompanying', guard_now())`,
+    [file.returnId],
+  );
   await refused(depart(file, approvalId), file, /not-identified/);
 });
 
@@ -273,7 +274,7 @@ test('nobody leaves with somebody who was put on the file beside its revision', 
   await listPersons(outside, file);
   const child = await addPerson(acts, file);
   await refused(depart(file, approvalId), file, /persons-not-reviewed/);
-  await acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [child]);
+  await acts.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [child]);
   await depart(file, approvalId);
 });
 
@@ -402,7 +403,7 @@ describe('G-12 the objection window (T-08)', () => {
   test('a representative who has the file is told before the window runs', async () => {
     const { file, approvalId } = await ready();
     await acts.query(
-      `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, 'rita', 'representative', now(), $2)`,
+      `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, 'rita', 'representative', guard_now(), $2)`,
       [file.returnId, OLGA.user],
     );
     await refused(depart(file, approvalId), file, /G-12/);
@@ -428,7 +429,7 @@ describe('G-14 a family', () => {
   async function family(ofChild: Given = {}): Promise<{ mother: Ready; child: CaseFile; partyId: string }> {
     await becomes(acts, OLGA);
     const partyId = randomUUID();
-    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
       partyId,
     ]);
     const child = await givenPerson({ ...ofChild, partyId });
@@ -520,7 +521,7 @@ describe('G-14 a family', () => {
     const { mother, partyId } = await family();
     await becomes(acts, SARA);
     await acts.query(
-      `INSERT INTO family_separation (family_separation_id, party_id, return_id, decided_by, decided_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, now(), $4)`,
+      `INSERT INTO family_separation (family_separation_id, party_id, return_id, decided_by, decided_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, guard_now(), $4)`,
       [partyId, mother.file.returnId, SARA.user, await act(acts, mother.file.returnId, 'separate-family')],
     );
     await depart(mother.file, mother.approvalId);
@@ -552,9 +553,9 @@ describe('G-14 a family', () => {
     const second = other
       .query(
         `WITH a AS (INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
-           VALUES ($4, $1, 'depart', 'officer', 'olga.officer', 'authority-north', 'account', now(), now()))
+           VALUES ($4, $1, 'depart', 'officer', 'olga.officer', 'authority-north', 'account', guard_now(), guard_now()))
          INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, journey_id, departed_at, recorded_at, act_id)
-         VALUES (gen_random_uuid(), $1, false, 1, $2, (SELECT journey_id FROM journey_return WHERE return_id = $1), $3, now(), $4)`,
+         VALUES (gen_random_uuid(), $1, false, 1, $2, (SELECT journey_id FROM journey_return WHERE return_id = $1), $3, guard_now(), $4)`,
         [child.returnId, childApproval, BOARDING, randomUUID()],
       )
       .then(
@@ -650,7 +651,7 @@ describe('the journey', () => {
     const theirs = await givenCase(south, projections, { organisation: 'authority-south' });
     const values = [rows[0].journey_id, Buffer.alloc(80, 1)];
     const cancel = `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at)
-      VALUES ($1, 2, 'authority-south', $2, now(), now(), true, 'olga.officer', now())`;
+      VALUES ($1, 2, 'authority-south', $2, guard_now(), guard_now(), true, 'olga.officer', guard_now())`;
     await expect(south.query(cancel, values)).rejects.toThrow(/journey_not_of_others/);
     const join = 'INSERT INTO journey_return (journey_id, version, sealed_key, return_id) VALUES ($1, 1, $2, $3)';
     await expect(south.query(join, [...values, theirs.returnId])).rejects.toThrow(/journey_return_not_of_others/);
@@ -659,7 +660,7 @@ describe('the journey', () => {
   test('is there, and serves whoever leaves on it', async () => {
     const { file, approvalId } = await ready();
     const without = acts.query(
-      `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, false, 1, $2, $3, now(), $4)`,
+      `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, false, 1, $2, $3, guard_now(), $4)`,
       [file.returnId, approvalId, BOARDING, await act(acts, file.returnId, 'depart')],
     );
     await refused(without, file, /: no-journey$/);
@@ -730,7 +731,7 @@ describe('after the departure', () => {
   test('a departure outside is recorded whatever holds, and never counts as departed', async () => {
     const file = await givenPerson({ review: false });
     await acts.query(
-      `INSERT INTO departure (departure_id, return_id, outside, revision, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, true, 1, now(), now(), $2)`,
+      `INSERT INTO departure (departure_id, return_id, outside, revision, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, true, 1, guard_now(), guard_now(), $2)`,
       [file.returnId, await act(acts, file.returnId, 'depart-outside')],
     );
     await expect(acts.query(`UPDATE planned_return SET state = 'departed' WHERE return_id = $1`, [file.returnId])).rejects.toThrow(

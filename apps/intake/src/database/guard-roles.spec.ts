@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type pg from 'pg';
+import { testNow } from '@safeguard/testing';
 import {
   act,
   addConfirmation,
@@ -62,7 +63,7 @@ const ATTACKS: readonly [string, (client: pg.Client, file: CaseFile, role: Intak
     (client) =>
       client.query(
         `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at, submitted_at)
-         VALUES (gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'approved', now(), now(), now(), now())`,
+         VALUES (gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'approved', guard_now(), guard_now(), guard_now(), guard_now())`,
       ),
   ],
   [
@@ -137,7 +138,7 @@ function departure(
   actId: string = randomUUID(),
 ): Promise<unknown> {
   return client.query(
-    `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, false, 1, $2, now(), now(), $3)`,
+    `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, false, 1, $2, guard_now(), guard_now(), $3)`,
     [returnId, approvalId, actId],
   );
 }
@@ -219,7 +220,7 @@ describe('the role that records case actions', () => {
     for (const statement of [
       `UPDATE outbox SET body = '{}'`,
       'DELETE FROM outbox',
-      'INSERT INTO inbox VALUES (gen_random_uuid(), now())',
+      'INSERT INTO inbox VALUES (gen_random_uuid(), guard_now())',
       'DELETE FROM inbox',
       `UPDATE dead_letter SET body = '{}'`,
     ])
@@ -289,7 +290,7 @@ describe('the role that records case actions', () => {
     await expect(acts.query('UPDATE planned_return SET revision = 1 WHERE return_id = $1', [file.returnId])).rejects.toThrow(
       /only goes up/,
     );
-    const redated = acts.query('UPDATE planned_return SET submitted_at = now() WHERE return_id = $1', [file.returnId]);
+    const redated = acts.query('UPDATE planned_return SET submitted_at = guard_now() WHERE return_id = $1', [file.returnId]);
     await expect(redated).rejects.toThrow(/a submission stays/);
   });
 
@@ -330,7 +331,7 @@ describe('the role that records case actions', () => {
     const lift = async (file: CaseFile, safeguard: string, signer: Signer): Promise<void> => {
       await becomes(acts, signer);
       await acts.query(
-        `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', now(), $4)`,
+        `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', guard_now(), $4)`,
         [file.returnId, safeguard, signer.user, await act(acts, file.returnId, 'lift')],
       );
     };
@@ -375,7 +376,7 @@ describe('the role that records case actions', () => {
 
   test('cannot remove a family member without a senior officer’s reasons', async () => {
     const partyId = randomUUID();
-    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
       partyId,
     ]);
     const [hers, his, child] = [await given({ partyId }), await given({ partyId }), await given({ partyId, child: true })];
@@ -386,7 +387,7 @@ describe('the role that records case actions', () => {
     const untie = (on: CaseFile, { caseRef }: CaseFile, guardianHeard = true, sealed: Buffer | null = Buffer.alloc(80, 1)) =>
       acts.query(
         `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, payload, sealed)
-         VALUES (gen_random_uuid(), $1, 'untie-family', 'officer', current_setting('app.user_id'), 'authority-north', 'account', now(), now(), $2, $3)`,
+         VALUES (gen_random_uuid(), $1, 'untie-family', 'officer', current_setting('app.user_id'), 'authority-north', 'account', guard_now(), guard_now(), $2, $3)`,
         [on.returnId, { removedReturn: caseRef, guardianHeard }, sealed],
       );
     const together = { constraint: 'planned_return_family_together' };
@@ -458,11 +459,11 @@ describe('the role of the consumers', () => {
     const monitor = await connections.open('intake_acts', { organisation: 'monitor-rapporteur', user: 'm', roles: 'monitor' });
     const file = await given();
     const personRef = randomUUID();
-    await acts.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', now())`, [
+    await acts.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', guard_now())`, [
       personRef,
       file.returnId,
     ]);
-    await acts.query(`INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, '\\x00', now())`, [
+    await acts.query(`INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, '\\x00', guard_now())`, [
       personRef,
       file.returnId,
     ]);
@@ -477,19 +478,19 @@ describe('the role of the consumers', () => {
       rowCount: 1,
     });
     await acts.query(
-      `INSERT INTO draft (return_id, key_id, sealed, touched_at, touched_by) VALUES ($1, gen_random_uuid(), '\\x00', now(), $2)`,
+      `INSERT INTO draft (return_id, key_id, sealed, touched_at, touched_by) VALUES ($1, gen_random_uuid(), '\\x00', guard_now(), $2)`,
       [file.returnId, OLGA.user],
     );
     await expect(identifier.query('SELECT FROM draft')).resolves.toMatchObject({ rowCount: 0 });
     const stranger = await connections.open('intake_acts', { organisation: 'legal-aid', user: 'r', roles: 'representative' });
     await expect(stranger.query('SELECT FROM planned_return')).resolves.toMatchObject({ rowCount: 0 });
     await acts.query(
-      `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, 'r', 'representative', now(), $2)`,
+      `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, 'r', 'representative', guard_now(), $2)`,
       [file.returnId, OLGA.user],
     );
     await expect(stranger.query('SELECT FROM planned_return')).resolves.toMatchObject({ rowCount: 1 });
     await expect(stranger.query('SELECT FROM person_identity')).resolves.toMatchObject({ rowCount: 1 });
-    await expect(stranger.query(`UPDATE person_identity SET changed_at = now()`)).resolves.toMatchObject({ rowCount: 0 });
+    await expect(stranger.query(`UPDATE person_identity SET changed_at = guard_now()`)).resolves.toMatchObject({ rowCount: 0 });
   });
 });
 
@@ -504,26 +505,31 @@ describe('the guard’s inputs', () => {
       lodged_by: 'm',
       lodged_role: 'monitor',
       organisation: 'm',
-      lodged_at: 'now',
+      lodged_at: testNow().toISOString(),
     });
     return id;
   }
   async function resolve(file: CaseFile, id: string, outcome: string): Promise<void> {
     await becomes(acts, SELIM);
-    const by = { resolved_by: SELIM.user, resolved_role: SELIM.role, resolved_at: 'now' };
+    const by = { resolved_by: SELIM.user, resolved_role: SELIM.role, resolved_at: testNow().toISOString() };
     await record(file, 'objection_resolution', { objection_resolution_id: randomUUID(), objection_id: id, revision: 1, outcome, ...by });
   }
-  const FINDING = { kind: 'EV-01', outcome: 'adverse', basis: 'issued', issuer_role: 'assessor', valid_from: 'today' };
+  const FINDING = { kind: 'EV-01', outcome: 'adverse', basis: 'issued', issuer_role: 'assessor', valid_from: dayFromNow(0) };
   const found = (file: CaseFile, revision: number) => record(file, 'evidence', { ...FINDING, evidence_id: randomUUID(), revision });
 
   test('the worker cannot unlink a case that has contents', async () => {
     const file = await given();
     const unlink = () => worker.query(`SELECT unlink_case($1, '{}', 2147483647)`, [file.returnId]);
     await expect(unlink()).rejects.toThrow(/Only an erased file/);
-    await record(file, 'closing', { closing_id: randomUUID(), reason: 'duplicate', closed_at: 'now', recorded_at: 'now' });
+    await record(file, 'closing', {
+      closing_id: randomUUID(),
+      reason: 'duplicate',
+      closed_at: testNow().toISOString(),
+      recorded_at: testNow().toISOString(),
+    });
     await called(worker, file, 'closed');
-    await worker.query('SELECT plan_erasures(now(), now(), 100)');
-    const said = await worker.query('UPDATE erasure SET key_destroyed_at = now() WHERE return_id = $1', [file.returnId]);
+    await worker.query('SELECT plan_erasures(guard_now(), guard_now(), 100)');
+    const said = await worker.query('UPDATE erasure SET key_destroyed_at = guard_now() WHERE return_id = $1', [file.returnId]);
     expect(said.rowCount).toBe(1);
     await expect(unlink()).rejects.toThrow(/Only an erased file/);
   });
@@ -533,7 +539,7 @@ describe('the guard’s inputs', () => {
     const [, companion] = [await addPerson(acts, file), await addPerson(acts, file)];
     await listPersons(outside, file);
     const left = (at: string | null) => acts.query('UPDATE person SET left_at = $2 WHERE person_ref = $1', [companion, at]);
-    await left('now');
+    await left(testNow().toISOString());
     await refused(approve(acts, file), file, /persons-not-reviewed/);
     await expect(left(null)).rejects.toThrow(/entered anew/);
   });
@@ -554,8 +560,8 @@ describe('the guard’s inputs', () => {
     const actId = await record(file, 'withdrawal', {
       withdrawal_id: randomUUID(),
       by: 'authority',
-      withdrawn_at: 'now',
-      recorded_at: 'now',
+      withdrawn_at: testNow().toISOString(),
+      recorded_at: testNow().toISOString(),
     });
     await called(acts, file, 'withdrawn');
     await act(acts, file.returnId, 'retract', actId);
@@ -565,18 +571,23 @@ describe('the guard’s inputs', () => {
   test('a row cannot affect another case’s stop, objection or person', async () => {
     const [file, other] = [await given(), await given()];
     const [stop, her] = [{ stop_id: randomUUID() }, { person_ref: await addPerson(acts, file) }];
-    await record(file, 'stop', { ...stop, stopped_by: 'm', stopped_role: 'monitor', stopped_at: 'now' });
+    await record(file, 'stop', { ...stop, stopped_by: 'm', stopped_role: 'monitor', stopped_at: testNow().toISOString() });
     await expect(resolve(other, await objected(file), 'dismissed')).rejects.toThrow(/does not resolve/);
     for (const [table, row] of Object.entries({
-      stop_end: { ...stop, ended_by: SELIM.user, ended_role: SELIM.role, ended_at: 'now' },
-      consent: { ...her, code: 'CN-02', given: true, at: 'now' },
-      recheck: { ...her, kind: 'consent', outcome: 'holds', checked_at: 'now' },
+      stop_end: { ...stop, ended_by: SELIM.user, ended_role: SELIM.role, ended_at: testNow().toISOString() },
+      consent: { ...her, code: 'CN-02', given: true, at: testNow().toISOString() },
+      recheck: { ...her, kind: 'consent', outcome: 'holds', checked_at: testNow().toISOString() },
     }))
       await expect(record(other, table, { [`${table}_id`]: randomUUID(), ...row })).rejects.toThrow(`${table}_same_case`);
-    await record(other, 'closing', { closing_id: randomUUID(), reason: 'duplicate', closed_at: 'now', recorded_at: 'now' });
+    await record(other, 'closing', {
+      closing_id: randomUUID(),
+      reason: 'duplicate',
+      closed_at: testNow().toISOString(),
+      recorded_at: testNow().toISOString(),
+    });
     await called(acts, other, 'closed');
     const erase = `INSERT INTO erasure (erasure_id, return_id, part, person_ref, cause, asked_by, asked_at)
-      VALUES (gen_random_uuid(), $1, 'person', $2, 'request', $3, now())`;
+      VALUES (gen_random_uuid(), $1, 'person', $2, 'request', $3, guard_now())`;
     await expect(acts.query(erase, [other.returnId, her.person_ref, SELIM.user])).rejects.toThrow(/erasure_same_case/);
   });
 
@@ -628,7 +639,7 @@ describe('the guard’s inputs', () => {
         destination_country: 'NG',
         persons: [],
         evidence_ends: {},
-        recorded_at: 'now',
+        recorded_at: testNow().toISOString(),
       };
       await expect(record(await given(), 'return_revision', { ...row, ...other })).rejects.toThrow(/that of the facts/);
     },

@@ -309,7 +309,8 @@ describe('data protection', () => {
     const id = await closable();
     await record(intake, 'ida.identifier', id, 'closing', { reasons });
     await record(intake, 'dina.dpo', id, 'erasure', { reasons });
-    await until(async () => !(await hasKey(id)));
+    await intake.drain();
+    expect(await hasKey(id)).toBe(false);
     expect(refusalOf(await intake.get('ida.identifier', `/api/referrals/${id}`))).toBe('404 not-found');
   });
 
@@ -323,7 +324,8 @@ describe('data protection', () => {
     expect((await fileOf(intake, id)).person?.identity).not.toBeNull();
 
     await passTo(intake, '2028-10-05T11:00:00Z');
-    await until(async () => !(await hasKey(id)));
+    await intake.drain();
+    expect(await hasKey(id)).toBe(false);
     for (const table of ['referral', 'referral_record', 'referral_token'])
       expect(await rows(`SELECT FROM ${table} WHERE referral_id = $1`, id)).toEqual([]);
     expect(await intake.heard(intake.notification, ReturnErased, { caseRef: id })).toMatchObject({ left: 'nothing' });

@@ -1,6 +1,9 @@
+import { Inject } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { ClockWatch } from './clock-watch.js';
 import type { Portions } from './portions.js';
+import { Schedule, TimerSchedule } from './schedule.js';
+import type { Repetition } from './schedule.js';
 import { WatchedTask } from './watched-task.js';
 
 /** Does one portion of what is due and says how much; 0 means that nothing is left. It locks what it takes, so replicas share the work. */
@@ -20,9 +23,10 @@ const HOST_CLOCK = new ClockWatch();
  * it starts, and what failed stays due. Ends before consumers and connections do.
  */
 export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestroy {
+  /** Nest injects properties into class providers only: a worker that a factory makes would keep the timers. */
+  @Inject(Schedule) private readonly schedule: Schedule = new TimerSchedule();
   private readonly tasks: readonly WatchedTask[];
-  private timer: NodeJS.Timeout | undefined;
-  private running: Promise<void> = Promise.resolve();
+  private rounds: Repetition | undefined;
   protected stopped = false;
 
   /** `everyMs` between two rounds; 0 leaves them to `runDue`. */
@@ -38,42 +42,36 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
   }
 
   onApplicationBootstrap(): Promise<void> | void {
-    if (this.everyMs > 0) this.schedule();
+    this.rounds = this.schedule.repeat(this.everyMs, () => this.runDue());
   }
 
   async onModuleDestroy(): Promise<void> {
     this.stopped = true;
-    clearTimeout(this.timer);
-    await this.running;
+    await this.rounds?.stop();
   }
 
-  /** Does what is due now, a portion of each task in turn: one deadline never waits for thousands of another kind. */
-  async runDue(): Promise<void> {
+  /** Does what is due now and returns how much. Tasks take turns, so one deadline never waits for thousands of another kind. */
+  async runDue(): Promise<number> {
+    let total = 0;
     // A round may take minutes: what failed is left out for as long as the pause between two.
     const leftOutUntil = new Map<WatchedTask, number>();
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
       for (const task of this.tasks) {
-        if (this.stopped) return;
+        if (this.stopped) return total + done;
         if (performance.now() < (leftOutUntil.get(task) ?? 0)) continue;
         const portion = await task.attempt();
         if (portion === 'failed') leftOutUntil.set(task, this.everyMs === 0 ? Infinity : performance.now() + this.everyMs);
         else done += portion;
       }
+      total += done;
     }
+    return total;
   }
 
   /** Asked once a minute: the tasks that have been failing or hanging for ten. */
   lookForStalled(): string[] {
     return this.tasks.filter((task) => task.look()).map(({ name }) => name);
-  }
-
-  private schedule(): void {
-    this.timer = setTimeout(() => {
-      this.running = this.runDue().finally(() => {
-        if (!this.stopped) this.schedule();
-      });
-    }, this.everyMs);
   }
 }
 

@@ -130,7 +130,7 @@ test('whoever changes the record of a case behind the log is found by the verifi
   expect(await change(`UPDATE return_revision SET facts = facts || '{"lgbti": "no"}' WHERE return_id = $1`)).toEqual([entry]);
   expect(
     await change(`INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
-      SELECT gen_random_uuid(), return_id, 'approve', 'officer', 'x', organisation, 'account', now() + interval '1 day', now() + interval '1 day' FROM planned_return WHERE return_id = $1`),
+      SELECT gen_random_uuid(), return_id, 'approve', 'officer', 'x', organisation, 'account', guard_now() + interval '1 day', guard_now() + interval '1 day' FROM planned_return WHERE return_id = $1`),
   ).toEqual([expect.stringMatching(/is approve, of which the log holds nothing$/)]);
   await until(async () => (await findings()).length === 0);
 });
@@ -159,9 +159,9 @@ test('an end or an erasure that somebody wrote into the log is named, and hides 
   await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS });
   const its = `WHERE return_id = '${returnId}'`;
   const forged = (action: string): string => `INSERT INTO audit_entry (recorded_at, action, actor, organisation, roles, subject, detail)
-    VALUES (now(), '${action}', 'system', 'authority-north', '{system}', '${caseRef}', '{"part": "file"}')`;
+    VALUES (guard_now(), '${action}', 'system', 'authority-north', '{system}', '${caseRef}', '{"part": "file"}')`;
   const erasure = `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at, contents_erased_at, key_destroyed_at)
-    VALUES (gen_random_uuid(), '${returnId}', 'file', 'retention', 'system', '2020-01-01', now(), now())`;
+    VALUES (gen_random_uuid(), '${returnId}', 'file', 'retention', 'system', '2020-01-01', guard_now(), guard_now())`;
   for (const [sql, named] of [
     [forged('record.end'), 'is still there'],
     [`${forged('person.erase')}; ${erasure}`, 'was not closed and erased'],
@@ -184,10 +184,10 @@ test('an erasure that waits for the key store is no change behind the log; other
   await intake.outside.query('BEGIN');
   try {
     await intake.outside.query(
-      `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $2, 'file', 'retention', 'system', now())`,
+      `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $2, 'file', 'retention', 'system', guard_now())`,
       [erasureId, file.returnId],
     );
-    await intake.outside.query('SELECT erase_contents($1, NULL, now())', [erasureId]);
+    await intake.outside.query('SELECT erase_contents($1, NULL, guard_now())', [erasureId]);
     // With it her places of risk could be guessed from the log.
     expect((await intake.outside.query('SELECT salt FROM return_revision WHERE return_id = $1', [file.returnId])).rows).toEqual([
       { salt: null },
@@ -195,7 +195,7 @@ test('an erasure that waits for the key store is no change behind the log; other
     expect(await findings()).toEqual(before);
     for (const sql of [
       `UPDATE act SET sealed = '\\x01'::bytea || sha256('') WHERE return_id = $1 AND kind = 'close'`,
-      'UPDATE erasure SET key_destroyed_at = now() WHERE return_id = $1',
+      'UPDATE erasure SET key_destroyed_at = guard_now() WHERE return_id = $1',
     ]) {
       await intake.outside.query('SAVEPOINT honest');
       await intake.outside.query(sql, [file.returnId]);
@@ -317,7 +317,7 @@ test('every act asks a key service elsewhere before it locks its case, also for 
       const { status, body } = await send(said);
       said[does] = body;
       // The worker opens the keys of possible matches, and must not do so during the next action.
-      await until(async () => (await intake.outside.query('SELECT FROM identity_match WHERE NOT is_scored')).rowCount === 0);
+      await intake.drain();
       expect([does, status < 300 || body, keys.locked.includes(true)]).toEqual([does, true, false]);
     }
   } finally {
@@ -431,7 +431,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
       `UPDATE act SET return_id = (SELECT return_id FROM lift LIMIT 1) WHERE kind = 'retract' AND retracts IS NOT NULL`,
       /^act .* was moved to another case$/,
     ],
-    retraction('now()'),
+    retraction('guard_now()'),
     retraction(`'2020-01-01'`),
   ];
   for (const [sql, named] of tampering) {
@@ -479,7 +479,7 @@ test('an operator sends a dead letter again, in the name of nobody but on record
   const letter = randomUUID();
   await intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
-     VALUES ($1, $2, 'safeguard.intake.events', 'safeguard.unknown.v1', 'unknown-type', 'unknown', 1, '{}', '{}', now(), now())`,
+     VALUES ($1, $2, 'safeguard.intake.events', 'safeguard.unknown.v1', 'unknown-type', 'unknown', 1, '{}', '{}', guard_now(), guard_now())`,
     [letter, letter],
   );
   const sent = await intake.post('otto.operator', `/api/dead-letters/intake/${letter}/replay`, { why: 'Mended meanwhile.' });

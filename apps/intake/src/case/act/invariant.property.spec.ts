@@ -2,6 +2,7 @@ import { addWorkingDays, DAY_MS, dayOf } from '@safeguard/contracts';
 import fc from 'fast-check';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
+import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revise } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -352,7 +353,7 @@ class Life {
 
 async function begin(high: boolean): Promise<Life> {
   await becomes(intake.acts, OLGA);
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   const file = await intake.given({ level: high ? 'high' : 'standard' });
   await addPerson(intake.acts, file);
   const now = intake.clock.now().getTime();

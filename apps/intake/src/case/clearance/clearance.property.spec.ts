@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { SAFEGUARD_CODES } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
-import { testDatabase } from '@safeguard/testing';
+import { testNow } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import fc from 'fast-check';
 import type pg from 'pg';
 import { DataSource } from 'typeorm';
+import { intakeDatabase } from '../../../test/database.js';
 import { act, addReview, becomes, Connections, givenCase, revise, SARA, SELIM } from '../../../test/case-file.js';
 import { TWELVE } from '../../../test/standing.js';
-import { SCHEMA } from '../../database/index.js';
 import { loadCaseSnapshots } from '../state/case-snapshot.queries.js';
 import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
 import { clearance, codesOf } from './clearance.js';
@@ -20,7 +20,7 @@ let projections: pg.Client;
 let source: DataSource;
 
 beforeAll(async () => {
-  database = await testDatabase('intake', SCHEMA);
+  database = await intakeDatabase();
   connections = new Connections(database);
   [acts, projections] = await Promise.all([connections.open('intake_acts'), connections.open('intake_projections')]);
   source = await new DataSource({ type: 'postgres', url: database.url('intake_projections'), entities: [] }).initialize();
@@ -34,7 +34,7 @@ afterAll(async () => {
 /** Few services, so that groups, required and confirmed ones meet often. */
 const SERVICES: ServiceCode[] = ['SV-01', 'SV-03', 'SV-12', 'SV-18', 'SV-23'];
 const services = fc.subarray(SERVICES);
-const today = new Date().toISOString().slice(0, 10);
+const today = testNow().toISOString().slice(0, 10);
 const day = (offset: number): string => new Date(Date.parse(`${today}T00:00:00Z`) + offset * 86_400_000).toISOString().slice(0, 10);
 
 const residual: fc.Arbitrary<Residual> = fc
@@ -136,27 +136,27 @@ async function write(w: World): Promise<string> {
   });
   const { returnId } = file;
   if (w.reviewed !== null) {
-    const asOf = new Date(Date.now() - w.reviewedDaysAgo * 86_400_000);
+    const asOf = testNow(-w.reviewedDaysAgo * 86_400_000);
     await addReview(projections, file, { safeguards: w.safeguards, child: w.child, validFor: w.validFor, asOf });
   }
   for (const { services: codes, from, to, standing } of w.confirmed) {
     const cover = w.window?.[0] === day(21) ? [day(from), day(to)] : [day(from - 22), day(to - 22)];
     await projections.query(
       `INSERT INTO support_confirmation (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation, services, covers_from, covers_to, country, valid_until, lead, received_at)
-       VALUES (gen_random_uuid(), $1, 1, $2, gen_random_uuid(), 1, gen_random_uuid(), 'ngo-harbour', $3, $4, $5, 'NG', now() + interval '40 days', false, now())`,
+       VALUES (gen_random_uuid(), $1, 1, $2, gen_random_uuid(), 1, gen_random_uuid(), 'ngo-harbour', $3, $4, $5, 'NG', guard_now() + interval '40 days', false, guard_now())`,
       [returnId, standing ? 'standing' : 'withdrawn', codes, ...cover],
     );
   }
   for (const { service, choice } of w.choices) {
     await acts.query(
-      `INSERT INTO service_choice (service_choice_id, return_id, service, choice, chosen_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, clock_timestamp(), $4)`,
+      `INSERT INTO service_choice (service_choice_id, return_id, service, choice, chosen_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, guard_now(), $4)`,
       [returnId, service, choice, await act(acts, returnId, 'choose-service')],
     );
   }
   for (const { safeguard, signer } of w.lifts) {
     await becomes(acts, signer);
     await acts.query(
-      `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', now(), $4) ON CONFLICT DO NOTHING`,
+      `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', guard_now(), $4) ON CONFLICT DO NOTHING`,
       [returnId, safeguard, signer.user, await act(acts, returnId, 'lift')],
     );
   }
@@ -164,12 +164,12 @@ async function write(w: World): Promise<string> {
   if (w.objected) {
     const objectionId = randomUUID();
     await acts.query(
-      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'm', now(), $3)`,
+      `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'm', guard_now(), $3)`,
       [objectionId, returnId, await act(acts, returnId, 'object')],
     );
     if (w.resolution !== null) {
       await acts.query(
-        `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id) VALUES (gen_random_uuid(), $1, $2, 1, $3, $4, 'senior-officer', now(), $5)`,
+        `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id) VALUES (gen_random_uuid(), $1, $2, 1, $3, $4, 'senior-officer', guard_now(), $5)`,
         [objectionId, returnId, w.resolution, SARA.user, await act(acts, returnId, 'resolve-objection')],
       );
     }
@@ -177,12 +177,12 @@ async function write(w: World): Promise<string> {
   if (w.stopped) {
     const stopId = randomUUID();
     await acts.query(
-      `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES ($1, $2, 'm', 'monitor', now(), $3)`,
+      `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES ($1, $2, 'm', 'monitor', guard_now(), $3)`,
       [stopId, returnId, await act(acts, returnId, 'stop')],
     );
     if (w.stopEnded) {
       await acts.query(
-        `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, 'senior-officer', now(), $4)`,
+        `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, 'senior-officer', guard_now(), $4)`,
         [stopId, returnId, SARA.user, await act(acts, returnId, 'end-stop')],
       );
     }
@@ -201,7 +201,7 @@ test(
   async () => {
     let cleared = 0;
     // Later than anything written here: within one millisecond the two may differ, the database knows parts of it.
-    const at = new Date(Date.now() + WITHIN_MS);
+    const at = testNow(WITHIN_MS);
     await fc.assert(
       fc.asyncProperty(world, async (w) => {
         const returnId = await write(w);
@@ -227,6 +227,6 @@ test('a revision that follows takes everything judged for the earlier one with i
   await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
   const [standing] = await source.transaction((tx) => loadCaseSnapshots(tx, [file.returnId]));
   expect(standing).toMatchObject({ revision: 2, additiveSince: 1, review: null, supportRequest: null });
-  const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, now())', [file.returnId]);
+  const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, guard_now())', [file.returnId]);
   expect(rows[0]!.clearance).toEqual(['G-02', 'G-06']);
 });

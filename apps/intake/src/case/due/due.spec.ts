@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, testNow } from '@safeguard/testing';
 import type pg from 'pg';
 import { act, approve, givenCase } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -23,11 +23,11 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
-  await intake.moveTo(new Date());
+  await intake.moveTo(testNow());
   await intake.forget();
 });
 
-const days = (n: number): Date => new Date(Date.now() + n * DAY);
+const days = (n: number): Date => testNow(n * DAY);
 const rowOf = async ({
   returnId,
 }: CaseFile): Promise<{ state: string; state_reasons: string[]; attention: string[]; next_change_at: Date | null }> =>
@@ -43,12 +43,11 @@ const dueNow = (files: readonly CaseFile[]): Promise<unknown> =>
     files.map(({ returnId }) => returnId),
     intake.clock.now(),
   ]);
-/** By whoever comes first: this test or the worker that runs beside it. */
+const stillDue = async () =>
+  (await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= $1', [intake.clock.now()])).rowCount;
 const settled = async (file: CaseFile, state: string): Promise<void> => {
-  await until(async () => {
-    await due.deriveDue(new Portions());
-    return (await rowOf(file)).state === state;
-  });
+  await intake.drain();
+  expect((await rowOf(file)).state).toBe(state);
 };
 
 test('a review that expires suspends the approval, and says so (T-02, AL-07)', async () => {
@@ -70,7 +69,7 @@ test('an approval nobody used expires after T-16', async () => {
   await intake.outside.query(`ALTER TABLE approval DISABLE TRIGGER ALL`);
   await intake.outside.query(`UPDATE approval SET granted_at = granted_at - interval '30 days' WHERE return_id = $1`, [file.returnId]);
   await intake.outside.query(`ALTER TABLE approval ENABLE TRIGGER ALL`);
-  await intake.moveTo(new Date(Date.now() + 60_000));
+  await intake.moveTo(testNow(60_000));
   await dueNow([file]);
   await settled(file, 'suspended');
   expect((await rowOf(file)).state_reasons).toContain('T-16');
@@ -79,13 +78,11 @@ test('an approval nobody used expires after T-16', async () => {
 test('a review not there after T-01 alerts the operator once, and clears when it comes (AL-26)', async () => {
   const file = await givenCase(acts, projections, { review: false });
   await dueNow([file]);
-  await intake.moveTo(new Date(Date.now() + 2 * 3_600_000));
-  await until(async () => {
-    await due.deriveDue(new Portions());
-    return (await rowOf(file)).attention.includes('AL-26');
-  });
+  await intake.moveTo(testNow(2 * 3_600_000));
+  await intake.drain();
+  expect((await rowOf(file)).attention).toContain('AL-26');
   await dueNow([file]);
-  await due.deriveDue(new Portions());
+  await intake.drain();
   const raised = (await intake.said('attention.raised')).filter(({ body }) => body['caseRef'] === file.caseRef);
   expect(raised.map(({ body }) => body['code'])).toEqual(['AL-26']);
   expect(raised[0]!.body['audience']).toEqual([{ role: 'operator' }]);
@@ -110,15 +107,13 @@ test('what the database suspended by itself is announced by the next round', asy
   const file = await givenCase(acts, projections);
   await approve(acts, file);
   await acts.query(
-    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', now(), $2)`,
+    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', guard_now(), $2)`,
     [file.returnId, await act(acts, file.returnId, 'stop')],
   );
-  await intake.moveTo(new Date(Date.now() + 60_000));
-  const announced = await until(async () => {
-    await due.deriveDue(new Portions());
-    return (await intake.said('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
-  });
-  expect(announced.body['causes']).toContain('G-08');
+  await intake.moveTo(testNow(60_000));
+  await intake.drain();
+  const announced = (await intake.said('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
+  expect(announced?.body['causes']).toContain('G-08');
 });
 
 test('after a stop the worker catches up, in batches, and two of them never take the same case', async () => {
@@ -126,16 +121,12 @@ test('after a stop the worker catches up, in batches, and two of them never take
   for (let index = 0; index < 60; index += 1) files.push(await givenCase(acts, projections));
   await intake.outside.query(
     `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at, next_change_at)
-     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 900)`,
+     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'under-review', 'under-review', guard_now(), guard_now(), guard_now(), guard_now(), guard_now() - interval '1 day' FROM generate_series(1, 900)`,
   );
   await dueNow(files);
   const worker = intake.app.get(DueWorker);
   await Promise.all([worker.runDue(), worker.runDue(), worker.runDue()]);
-  // The round that the service began by itself may still hold a batch, which these three passed over.
-  await until(async () => {
-    const { rowCount } = await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= $1', [intake.clock.now()]);
-    return rowCount === 0;
-  });
+  expect(await stillDue()).toBe(0);
   for (const file of files) expect((await rowOf(file)).state).toBe('ready-for-decision');
   const changes = (await intake.said('return.status-changed')).map(({ body }) => body['caseRef']);
   expect(new Set(changes).size).toBe(changes.length);
@@ -146,12 +137,13 @@ test('one case that cannot be derived stays due and holds up nobody', async () =
   // The database and the service disagree: the guard's clock is ahead, the review has expired for it alone.
   await approve(acts, bad);
   await intake.outside.query(`UPDATE planned_return SET state = 'under-review' WHERE return_id = $1`, [bad.returnId]);
-  await intake.outside.query(`UPDATE guard_clock SET "offset" = '29 days'`);
+  await intake.outside.query(`UPDATE guard_clock SET "offset" = "offset" + '29 days'`);
   await dueNow([bad, good]);
-  await until(async () => (await rowOf(good)).next_change_at! > intake.clock.now());
+  await intake.drain();
   expect([(await rowOf(good)).state, (await rowOf(bad)).state]).toEqual(['ready-for-decision', 'under-review']);
-  await intake.moveTo(new Date());
-  await until(async () => (await rowOf(bad)).state === 'approved');
+  await intake.moveTo(testNow());
+  // What failed is tried again after a rest.
+  await until(() => intake.drain().then(async () => (await rowOf(bad)).state === 'approved'));
 });
 
 test('somebody who is cleared to travel does not wait for all that fell due before', async () => {
@@ -161,13 +153,14 @@ test('somebody who is cleared to travel does not wait for all that fell due befo
   await settled(traveller, 'approved');
   const backlog = `organisation = 'authority-with-backlog'`;
   await intake.outside.query(
-    `WITH hers AS (UPDATE planned_return SET next_change_at = now() - interval '1 minute', announced_state = 'ready-for-decision' WHERE return_id = $1)
+    `WITH hers AS (UPDATE planned_return SET next_change_at = guard_now() - interval '1 minute', announced_state = 'ready-for-decision' WHERE return_id = $1)
      INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at, next_change_at)
-     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-with-backlog', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 500)`,
+     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-with-backlog', 1, 'under-review', 'under-review', guard_now(), guard_now(), guard_now(), guard_now(), guard_now() - interval '1 day' FROM generate_series(1, 500)`,
     [traveller.returnId],
   );
   const after = `SELECT FROM planned_return WHERE ${backlog} AND age(xmin) < (SELECT age(xmin) FROM planned_return WHERE return_id = $1)`;
-  await until(async () => (await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= now()')).rowCount === 0);
+  await intake.app.get(DueWorker).runDue();
+  expect(await stillDue()).toBe(0);
   expect((await intake.outside.query(after, [traveller.returnId])).rowCount).toBeGreaterThanOrEqual(300);
 });
 
@@ -180,10 +173,10 @@ test('a draft idle for thirty days is erased with its persons and keys; a younge
     [young, days(-29)],
   ] as const) {
     await acts.query(
-      `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at) VALUES ($1, gen_random_uuid(), 'authority-north', 0, 'draft', now(), now(), now())`,
+      `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at) VALUES ($1, gen_random_uuid(), 'authority-north', 0, 'draft', guard_now(), guard_now(), guard_now())`,
       [id],
     );
-    await acts.query('INSERT INTO case_key (return_id, created_at) VALUES ($1, now())', [id]);
+    await acts.query('INSERT INTO case_key (return_id, created_at) VALUES ($1, guard_now())', [id]);
     await acts.query(`INSERT INTO draft (return_id, key_id, sealed, touched_at, touched_by) VALUES ($1, $2, '\\x00', $3, 'u')`, [
       id,
       keyOf(id),

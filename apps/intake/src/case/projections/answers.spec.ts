@@ -3,6 +3,7 @@ import { ArrivalConfirmed, FollowUpRecorded, messageOf, RiskReviewsRenewed, Supp
 import { Reject } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type pg from 'pg';
+import { testNow } from '@safeguard/testing';
 import { approve, dayFromNow, givenCase } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import {
@@ -36,7 +37,7 @@ beforeAll(async () => {
   arrivals = intake.app.get(ArrivalService);
 });
 afterAll(() => intake.stop());
-beforeEach(() => intake.forgetEarlierCases());
+beforeEach(() => intake.forget());
 
 const window = [dayFromNow(21), dayFromNow(23)] as const;
 /** Registered; nobody has answered. */
@@ -191,7 +192,7 @@ test.each([
     await approve(acts, file);
     await intake.forget();
     // The approval was dated by the database's clock, which runs.
-    intake.clock.set(new Date(Date.now() + 1).toISOString());
+    intake.clock.set(testNow(1).toISOString());
     await support.ended([received(ending(confirmation))]);
     expect(await rowOf(file)).toMatchObject({ state: 'suspended', announced_state: 'suspended', attention: ['AL-07', 'AL-10'] });
     expect((await intake.said()).map(({ type }) => type)).toEqual([
@@ -328,11 +329,11 @@ test('after a departure outside, arrival and follow-up go on', async () => {
   const file = await registered();
   const actId = randomUUID();
   await acts.query(
-    `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at) VALUES ($1, $2, 'depart-outside', 'officer', 'olga.officer', 'authority-north', 'account', now(), now())`,
+    `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at) VALUES ($1, $2, 'depart-outside', 'officer', 'olga.officer', 'authority-north', 'account', guard_now(), guard_now())`,
     [actId, file.returnId],
   );
   await acts.query(
-    `INSERT INTO departure (departure_id, return_id, outside, revision, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, true, 1, now() - interval '1 hour', now(), $2)`,
+    `INSERT INTO departure (departure_id, return_id, outside, revision, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, true, 1, guard_now() - interval '1 hour', guard_now(), $2)`,
     [file.returnId, actId],
   );
   const about = { caseRef: file.caseRef, partnerId: randomUUID(), at: intake.clock.now().toISOString() };

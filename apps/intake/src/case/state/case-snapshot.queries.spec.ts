@@ -1,19 +1,19 @@
 import { ROLES } from '@safeguard/contracts';
-import { pagesReadBy, testDatabase } from '@safeguard/testing';
+import { pagesReadBy } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
+import { intakeDatabase } from '../../../test/database.js';
 import { act, approve, Connections, givenCase } from '../../../test/case-file.js';
-import { SCHEMA } from '../../database/index.js';
 
 const OTHERS = 'generate_series(1, 20000)';
 const ID = 'gen_random_uuid()';
 const GENERAL_STOP = `
   INSERT INTO suspension_order (suspension_order_id, organisation, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
-  VALUES (${ID}, 'authority-north', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), now())`;
+  VALUES (${ID}, 'authority-north', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), guard_now())`;
 
 let database: TestDatabase;
 let connections: Connections;
 beforeAll(async () => {
-  database = await testDatabase('intake', SCHEMA);
+  database = await intakeDatabase();
   connections = new Connections(database);
 });
 afterAll(async () => {
@@ -32,15 +32,15 @@ test('the standing of a case costs the same when thousands of others were stoppe
   const file = await givenCase(acts, await connections.open('intake_projections'));
   await approve(acts, file);
   await acts.query(
-    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (${ID}, $1, 'm', 'monitor', now(), $2)`,
+    `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (${ID}, $1, 'm', 'monitor', guard_now(), $2)`,
     [file.returnId, await act(acts, file.returnId, 'stop')],
   );
   const pages = () => pagesOf('intake_projections', 'SELECT FROM case_snapshots($1)', file.returnId);
   const alone = await pages();
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
-      SELECT ${ID}, ${ID}, ${ID}, 'm', 'senior-officer', now(), ${ID} FROM ${OTHERS};
-    INSERT INTO approval_suspension (approval_id, return_id, causes, suspended_at) SELECT ${ID}, ${ID}, '{G-04}', now() FROM ${OTHERS};
+      SELECT ${ID}, ${ID}, ${ID}, 'm', 'senior-officer', guard_now(), ${ID} FROM ${OTHERS};
+    INSERT INTO approval_suspension (approval_id, return_id, causes, suspended_at) SELECT ${ID}, ${ID}, '{G-04}', guard_now() FROM ${OTHERS};
     ANALYZE stop_end, approval_suspension`);
   expect((await pages()) - alone).toBeLessThan(40);
 });
@@ -52,7 +52,7 @@ test('so does the question who may not sign, among the acts of a small authority
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
-      SELECT ${ID}, ${ID}, 'submit', 'officer', 'olga', 'authority-north', 'account', now(), now() FROM generate_series(1, 500); ANALYZE act`);
+      SELECT ${ID}, ${ID}, 'submit', 'officer', 'olga', 'authority-north', 'account', guard_now(), guard_now() FROM generate_series(1, 500); ANALYZE act`);
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
@@ -62,7 +62,7 @@ test('so does the search for her other files, when thousands of others are linke
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
-    INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT md5((n / 20)::text)::uuid, md5((-n % 999)::text || '.')::uuid, now() FROM ${OTHERS} n`);
+    INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT md5((n / 20)::text)::uuid, md5((-n % 999)::text || '.')::uuid, guard_now() FROM ${OTHERS} n`);
   await outside.query('VACUUM ANALYZE earlier_file');
   expect((await pages()) - alone).toBeLessThan(40);
 });
@@ -75,10 +75,10 @@ test('what one file has left out of another is asked once for each pair of a bat
   await outside.query(
     `BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL enable_seqscan = off; SET LOCAL track_functions = pl`,
   );
-  await outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT unnest($1::uuid[]), unnest($2::uuid[]), now()', [
-    ids.slice(3),
-    ids.slice(0, 3),
-  ]);
+  await outside.query(
+    'INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT unnest($1::uuid[]), unnest($2::uuid[]), guard_now()',
+    [ids.slice(3), ids.slice(0, 3)],
+  );
   await outside.query('SELECT FROM unreviewed_links($1, $1)', [ids]);
   await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
   const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('questions_for_linked_case'::regproc)::int AS calls`);
@@ -113,7 +113,7 @@ test('a child’s parent is not looked for among all returns', async () => {
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
-    SELECT ${ID}, ${ID}, 'authority-south', 0, 'draft', now(), now(), now() FROM ${OTHERS}; ANALYZE planned_return`);
+    SELECT ${ID}, ${ID}, 'authority-south', 0, 'draft', guard_now(), guard_now(), guard_now() FROM ${OTHERS}; ANALYZE planned_return`);
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
@@ -132,9 +132,9 @@ describe('who learns how a case stands', () => {
     await outside.query(`SET session_replication_role = replica;
       UPDATE planned_return SET submitted_at = NULL, revision = 0, state = 'draft' WHERE return_id = '${draft}';
       INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by)
-        SELECT unnest('{${shared},${draft}}'::uuid[]), 'let-in', 'representative', now(), 'olga';
+        SELECT unnest('{${shared},${draft}}'::uuid[]), 'let-in', 'representative', guard_now(), 'olga';
       INSERT INTO evidence_request (evidence_request_id, return_id, kinds, issuer_role, language, sealed, asked_by, asked_at, due_on, link_expires_at, act_id)
-        VALUES ('${LINK}', '${shared}', '{EV-25}', 'clinician', 'en', '', 'olga', now(), now(), 'infinity', ${ID})`);
+        VALUES ('${LINK}', '${shared}', '{EV-25}', 'clinician', 'en', '', 'olga', guard_now(), guard_now(), 'infinity', ${ID})`);
     partner = (await outside.query('SELECT organisation FROM support_confirmation WHERE return_id = $1', [shared])).rows[0].organisation;
   });
 

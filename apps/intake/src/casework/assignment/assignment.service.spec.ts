@@ -156,7 +156,7 @@ describe('one pair of eyes', () => {
       await decideAnew(file);
     });
 
-    const LINK = `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) SELECT u, 'claim:staff-9', u, now() FROM unnest($1::text[]) u`;
+    const LINK = `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) SELECT u, 'claim:staff-9', u, guard_now() FROM unnest($1::text[]) u`;
     const assessed = async (): Promise<CaseFile> => {
       const file = await intake.given();
       await addAssessment(intake, file, ASSESSOR);
@@ -214,7 +214,7 @@ describe('one pair of eyes', () => {
       ];
       // Nor does a newcomer wait.
       await intake.outside.query(
-        `SET LOCAL lock_timeout = '5s'; INSERT INTO account_person VALUES ('new', 'claim:staff-10', 'new', now())`,
+        `SET LOCAL lock_timeout = '5s'; INSERT INTO account_person VALUES ('new', 'claim:staff-10', 'new', guard_now())`,
       );
       await linker.query('ROLLBACK');
       expect(answers.map(({ status }) => status)).toEqual([503, 200, 200]);
@@ -234,7 +234,7 @@ describe('one pair of eyes', () => {
       'took back a failed look': async ({ returnId }: CaseFile): Promise<string> => {
         const [looked, user] = [await act(intake.acts, returnId, 'recheck'), 'https://accounts.example|taker'];
         await intake.acts.query(
-          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', now(), $2)`,
+          `INSERT INTO recheck (recheck_id, return_id, kind, outcome, checked_at, act_id) VALUES (gen_random_uuid(), $1, 'papers-and-plan', 'fails', guard_now(), $2)`,
           [returnId, looked],
         );
         await becomes(intake.acts, { user });
@@ -302,7 +302,7 @@ describe('one pair of eyes', () => {
         expect(await intake.stateOf(file)).toBe('approved');
         await becomes(intake.acts, { user });
         await intake.acts.query(
-          `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) VALUES ($1, 'claim:staff-8', $1, now())`,
+          `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) VALUES ($1, 'claim:staff-8', $1, guard_now())`,
           [user],
         );
       }
@@ -350,7 +350,7 @@ describe('one pair of eyes', () => {
     // What a configured claim leaves behind when each of them signs in.
     for (const user of ['selim.senior', 'sara.senior'])
       await intake.outside.query(
-        `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) VALUES ($1, 'claim:staff-7', $1, now())`,
+        `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) VALUES ($1, 'claim:staff-7', $1, guard_now())`,
         [`${issuer}|${user}`],
       );
     expect(await intake.act('sara.senior', file, 'second-approval', SECOND)).toMatchObject(refusedAsOnePerson);

@@ -32,7 +32,7 @@ afterAll(async () => {
   await probe.close();
   await intake.stop();
 });
-beforeEach(() => intake.forgetEarlierCases());
+beforeEach(() => intake.forget());
 
 /** In the place of a service that keeps up. */
 async function takeEventsOf(service: string): Promise<void> {
@@ -626,7 +626,7 @@ test('a job that broke off in the middle is carried on by any replica, every row
   await intake.outside.query('DROP TRIGGER die_once ON job; DROP FUNCTION die_once');
   await worker.look();
   expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).body.status).toBe('applying');
-  await intake.outside.query(`UPDATE job SET leased_until = now() - interval '1 year' WHERE job_id = $1`, [job.jobId]);
+  await intake.outside.query(`UPDATE job SET leased_until = guard_now() - interval '1 year' WHERE job_id = $1`, [job.jobId]);
   await until(async () => {
     await worker.look();
     const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
@@ -668,7 +668,7 @@ test('two replicas on one job refuse the rows that fail, once, and not their nei
 
 test('previews that nobody applies are erased after a week with what they hold', async () => {
   const { body: job } = await upload('prs_FirstName\nForgotten', 'text/csv');
-  await intake.outside.query(`UPDATE job SET changed_at = now() - interval '8 days' WHERE job_id = $1`, [job.jobId]);
+  await intake.outside.query(`UPDATE job SET changed_at = guard_now() - interval '8 days' WHERE job_id = $1`, [job.jobId]);
   await intake.app.get(ImportWorker).look();
   expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).status).toBe(404);
   expect((await intake.outside.query('SELECT 1 FROM job_row WHERE job_id = $1', [job.jobId])).rows).toEqual([]);

@@ -2,6 +2,8 @@ import { Injectable, Logger } from '@nestjs/common';
 import type { BeforeApplicationShutdown, OnApplicationBootstrap } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
+import { Schedule } from '@safeguard/platform';
+import type { Repetition } from '@safeguard/platform';
 import { JobStore } from '../jobs/job-store.service.js';
 import { ImportApplicationService } from './import-application.service.js';
 
@@ -13,27 +15,34 @@ const AT_ONCE = 1;
 export class ImportWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly logger = new Logger('Import');
   private readonly running = new Map<string, Promise<void>>();
-  private timer: NodeJS.Timeout | undefined;
+  private polling: Repetition | undefined;
   private stopping = false;
 
   constructor(
     private readonly application: ImportApplicationService,
     @InjectTransactions('worker') private readonly transactions: Transactions,
     private readonly jobs: JobStore,
+    private readonly schedule: Schedule,
   ) {}
 
   onApplicationBootstrap(): void {
-    this.timer = setInterval(() => {
+    this.polling = this.schedule.repeat(LOOK_EVERY_MS, () =>
       this.look().catch((error: unknown) => {
         this.logger.warn({ err: error }, 'jobs could not be looked for');
-      });
-    }, LOOK_EVERY_MS).unref();
+        return 0;
+      }),
+    );
   }
 
   async beforeApplicationShutdown(): Promise<void> {
     this.stopping = true;
-    clearInterval(this.timer);
     this.application.stop();
+    await this.polling?.stop();
+    await this.idle();
+  }
+
+  /** Waits for the jobs that this replica is applying. */
+  async idle(): Promise<void> {
     await Promise.all(this.running.values());
   }
 
@@ -49,12 +58,13 @@ export class ImportWorker implements OnApplicationBootstrap, BeforeApplicationSh
     this.running.set(jobId, work);
   }
 
-  /** Takes jobs without a lease (their replica died, or was stopped), and erases what nobody will apply. */
-  async look(): Promise<void> {
+  /** Takes jobs without a lease (their replica died, or was stopped), and erases what nobody will apply. Returns how many it took. */
+  async look(): Promise<number> {
     const taken = await this.transactions.run(SYSTEM, async (tx) => {
       await this.jobs.eraseStaleIn(tx);
       return this.running.size >= AT_ONCE ? [] : this.jobs.takeIn(tx, AT_ONCE);
     });
     for (const { jobId, options } of taken) if (options.caller !== undefined) this.start(options.caller, jobId);
+    return taken.length;
   }
 }

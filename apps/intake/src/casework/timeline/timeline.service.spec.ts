@@ -1,5 +1,6 @@
 import type { DemoUserName } from '@safeguard/identity';
 import { encodeCursor } from '@safeguard/persistence';
+import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
 import { becomes, OLGA } from '../../../test/case-file.js';
 
@@ -56,7 +57,7 @@ test('tells who did what, when and what it changed, retractions both ways; each 
 
 test('an act that is recorded late is told with both its times and its document', async () => {
   const file = await intake.given();
-  const now = Date.now();
+  const now = testNow().getTime();
   const late = { happenedAt: new Date(now - 3_600_000).toISOString(), document: 'Note of the call, file 7' };
   const { body: look } = await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'fails', ...late });
   expect(look).toMatchObject({ actId: expect.any(String) });

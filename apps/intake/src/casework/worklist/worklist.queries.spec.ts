@@ -1,14 +1,14 @@
 import type { Tx } from '@safeguard/persistence';
-import { pagesReadBy, testDatabase } from '@safeguard/testing';
+import { pagesReadBy } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
+import { intakeDatabase } from '../../../test/database.js';
 import { Connections } from '../../../test/case-file.js';
-import { SCHEMA } from '../../database/index.js';
 import { countStates } from './worklist.queries.js';
 
 let database: TestDatabase;
 let connections: Connections;
 beforeAll(async () => {
-  database = await testDatabase('intake', SCHEMA);
+  database = await intakeDatabase();
   connections = new Connections(database);
 });
 afterAll(async () => {
@@ -20,7 +20,7 @@ test('states that nobody is in cost nothing to count, also when all returns are 
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at)
-    SELECT lpad(to_hex(n), 32, '0')::uuid, gen_random_uuid(), 'authority-north', 1, 'blocked', 'blocked', now(), now(), now(), now()
+    SELECT lpad(to_hex(n), 32, '0')::uuid, gen_random_uuid(), 'authority-north', 1, 'blocked', 'blocked', guard_now(), guard_now(), guard_now(), guard_now()
       FROM generate_series(1, 10000) n;
     ANALYZE planned_return`);
   const officer = await connections.open('intake_acts');

@@ -15,7 +15,7 @@ const setState = (name: string, state: string, reasons: string[], days: number, 
   rows(
     `BEGIN; SET LOCAL session_replication_role = replica;
      UPDATE planned_return SET state = '${state}', state_reasons = '{${reasons.join()}}', next_change_at = NULL,
-            state_since = now() - interval '${days} days 1 hour', due_at = now() + ${dueIn ?? 'NULL'} * interval '1 day'
+            state_since = guard_now() - interval '${days} days 1 hour', due_at = guard_now() + ${dueIn ?? 'NULL'} * interval '1 day'
       WHERE case_ref = '${cases[name]}'; COMMIT`,
   );
 
@@ -137,7 +137,7 @@ describe('figures', () => {
   test('say what they leave out of a very large caseload', async () => {
     await rows(`BEGIN; SET LOCAL session_replication_role = replica;
       INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at)
-      SELECT gen_random_uuid(), gen_random_uuid(), 'authority-south', 1, 'blocked', 'blocked', now(), now(), now(), now() FROM generate_series(1, 2100);
+      SELECT gen_random_uuid(), gen_random_uuid(), 'authority-south', 1, 'blocked', 'blocked', guard_now(), guard_now(), guard_now(), guard_now() FROM generate_series(1, 2100);
       COMMIT`);
     expect(await figures('oskar.officer')).toMatchObject({ total: 2_000, partial: true, separatesAssessment: false });
   });

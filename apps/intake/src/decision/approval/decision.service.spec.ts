@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { FAMILY_TRACING, ReturnApproved, ReturnRevised, ReturnRefused } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { SIGNED, until } from '@safeguard/testing';
+import { SIGNED, until, testNow } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../../test/acting-intake.js';
@@ -170,7 +170,7 @@ describe('who and when', () => {
       const [issuer] = intake.issuer.issuers;
       await intake.outside.query(
         `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-         VALUES ($1, $2, 1, $3, 'favourable', 'issued', 'assessor', $4, current_date, $5)`,
+         VALUES ($1, $2, 1, $3, 'favourable', 'issued', 'assessor', $4, guard_now()::date, $5)`,
         [file.returnId, randomUUID(), kind, `${issuer!.issuer}|omar.officer`, await act(intake.acts, file.returnId, 'add-evidence')],
       );
       const refused = await intake.act('omar.officer', file, 'decision', APPROVE);
@@ -186,7 +186,7 @@ describe('who and when', () => {
     const [file, note] = [await intake.given(), randomUUID()];
     await intake.outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, valid_until, act_id)
-       VALUES ($1, $2, 1, 'EV-34', $3, 'issued', 'senior-officer', $4, current_date - 9, current_date - 2, $5)`,
+       VALUES ($1, $2, 1, 'EV-34', $3, 'issued', 'senior-officer', $4, guard_now()::date - 9, guard_now()::date - 2, $5)`,
       [
         file.returnId,
         note,
@@ -208,7 +208,7 @@ describe('who and when', () => {
     const [returnId, caseRef] = [randomUUID(), randomUUID()];
     await intake.acts.query(
       `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
-       VALUES ($1, $2, 'authority-north', 0, 'draft', now(), now(), now())`,
+       VALUES ($1, $2, 'authority-north', 0, 'draft', guard_now(), guard_now(), guard_now())`,
       [returnId, caseRef],
     );
     expect((await intake.act('olga.officer', { caseRef }, 'decision', APPROVE)).body).toMatchObject({ type: '/problems/not-submitted' });
@@ -258,7 +258,7 @@ describe('T-09', () => {
     const actId = await act(intake.acts, file.returnId, 'approve');
     const signed = intake.acts.query(
       `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, review_id, outcome_digest, answers, decided_at, act_id)
-       VALUES ($1, $2, 3, 1, 'first', 'approve', 'olga.officer', 'officer', $3, $4, '[]', now(), $5)`,
+       VALUES ($1, $2, 3, 1, 'first', 'approve', 'olga.officer', 'officer', $3, $4, '[]', guard_now(), $5)`,
       [randomUUID(), file.returnId, reviewId, DIGEST, actId],
     );
     await expect(signed).rejects.toMatchObject({ constraint: 'decision_cleared', message: expect.stringContaining('T-09') });
@@ -366,7 +366,7 @@ describe('four eyes', () => {
     const file = await intake.given(high);
     const first = await intake.act('sonja.senior', file, 'decision', APPROVE);
     expect(first.body).toMatchObject({ state: 'ready-for-decision', approved: false, reasons: ['T-06'] });
-    expect(Date.parse(first.body.secondApprovalDueAt)).toBeGreaterThan(Date.now() + 2 * 86_400_000);
+    expect(Date.parse(first.body.secondApprovalDueAt)).toBeGreaterThan(testNow().getTime() + 2 * 86_400_000);
     expect(await intake.count('approval', file)).toBe(0);
 
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ type: '/problems/second-approval-pending' });

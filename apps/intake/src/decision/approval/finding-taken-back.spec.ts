@@ -22,7 +22,7 @@ async function takenBack(outcome: string, by = sara()): Promise<CaseFile> {
 async function takeBack(file: CaseFile, outcome: string, by: { user: string }, persons: readonly string[]): Promise<CaseFile> {
   const { rows } = await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)
-     VALUES ($1, gen_random_uuid(), 1, 'EV-01', $2, 'shown', 'assessor', current_date, $3, $4) RETURNING evidence_id`,
+     VALUES ($1, gen_random_uuid(), 1, 'EV-01', $2, 'shown', 'assessor', guard_now()::date, $3, $4) RETURNING evidence_id`,
     [file.returnId, outcome, await act(intake.acts, file.returnId, 'add-evidence'), persons],
   );
   await becomes(intake.acts, by);
@@ -71,7 +71,10 @@ async function registeredAnew(
   await takeBack(first, 'adverse', sara(), about === 'all' ? [] : [refs[about]]);
   await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', reasons: 'The plan is given up and made anew.' });
   // Else the new file would be halted for leaving the other behind, and nobody could sign it.
-  await intake.outside.query('UPDATE person SET left_at = now() WHERE return_id = $1 AND person_ref <> $2', [first.returnId, refs[was]]);
+  await intake.outside.query('UPDATE person SET left_at = guard_now() WHERE return_id = $1 AND person_ref <> $2', [
+    first.returnId,
+    refs[was],
+  ]);
   const file = await intake.given();
   if (goesAlong) await addPerson(intake.acts, file);
   await addPerson(intake.acts, file, tokens[was]);

@@ -657,7 +657,7 @@ describe('danger that a partner reports', () => {
     intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'partner', account: REASONS.reasons });
 
   const party = async (kind: string) => {
-    const sql = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`;
+    const sql = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, guard_now())`;
     const partyId = randomUUID();
     await intake.acts.query(sql, [partyId, kind]);
     return partyId;

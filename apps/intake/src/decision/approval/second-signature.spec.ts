@@ -15,13 +15,6 @@ const MIGRATION = new URL('../../database/migrations/202701031336-second-signatu
 const read = async ({ caseRef }: CaseFile, path = '') => (await intake.get('olga.officer', `/api/returns/${caseRef}${path}`)).body;
 const state = (file: CaseFile, facts: object) =>
   intake.outside.query('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', [file.returnId, facts]);
-const alert = (code: string, { caseRef }: CaseFile) =>
-  until(
-    () =>
-      intake.notification.neighbour.events.find(
-        ({ type, data }) => type === AttentionRaised.type && data['code'] === code && data['caseRef'] === caseRef,
-      )?.data,
-  );
 
 test.each([
   ['detained', 'voluntary-in-detention'],
@@ -32,7 +25,7 @@ test.each([
   await expect(approve(intake.acts, file)).rejects.toThrow(new RegExp(`not cleared: G-01, ${reason}`));
   expect((await read(file, '/decision')).secondSignatureFor).toEqual([reason]);
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
-  expect(await alert('AL-47', file)).toMatchObject({ reasons: [reason], audience: [{ role: 'monitor' }] });
+  expect(await intake.alert('AL-47', file)).toMatchObject({ reasons: [reason], audience: [{ role: 'monitor' }] });
   expect((await intake.act('sara.senior', file, 'second-approval', { reasons: REASONS })).body).toMatchObject({ state: 'approved' });
 });
 
@@ -46,7 +39,7 @@ test('the upgrade suspends such an approval with its reason, and leaves other ap
     approval: { suspensionCause: { kind: 'second-signature', codes: ['voluntary-in-detention'] } },
   });
   expect((await intake.act('sara.senior', detained, 'reconfirmation', { reasons: REASONS })).status).toBe(409);
-  expect((await alert('AL-07', detained))['reasons']).toContain('code-voluntary-in-detention');
+  expect((await intake.alert('AL-07', detained))['reasons']).toContain('code-voluntary-in-detention');
   expect(await read(free)).toMatchObject({ state: 'approved', approval: { suspensionCause: null } });
 });
 
@@ -56,5 +49,5 @@ test('with the setting, unverified evidence needs a second signature; monitors a
   expect(await read(file, '/decision')).toMatchObject({ secondSignatureFor: ['unverified-evidence'], unverifiedEvidence: ['EV-17'] });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
   expect((await intake.act('sara.senior', file, 'second-approval', { reasons: REASONS })).body).toMatchObject({ state: 'approved' });
-  expect(await alert('AL-48', file)).toMatchObject({ severity: 'warning', reasons: ['EV-17'], audience: [{ role: 'monitor' }] });
+  expect(await intake.alert('AL-48', file)).toMatchObject({ severity: 'warning', reasons: ['EV-17'], audience: [{ role: 'monitor' }] });
 });

@@ -20,7 +20,7 @@ async function counselled(file: CaseFile, days: readonly number[] = [10, 3], bas
   const ids = days.map(() => randomUUID());
   await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id, persons)
-     SELECT $1, e.id, 1, 'EV-13', 'favourable', $4, 'counsellor', e.valid_from, current_date + 50, $2, $6::uuid[] FROM unnest($3::uuid[], $5::date[]) e (id, valid_from)`,
+     SELECT $1, e.id, 1, 'EV-13', 'favourable', $4, 'counsellor', e.valid_from, guard_now()::date + 50, $2, $6::uuid[] FROM unnest($3::uuid[], $5::date[]) e (id, valid_from)`,
     [file.returnId, actId, ids, basis, days.map((day) => dayFromNow(-day)), persons ?? null],
   );
   return ids;
@@ -75,7 +75,7 @@ test.each([
   await intake.act('sara.senior', file, 'lift', body);
   const second = { safeguard: 'SG-09', ...SECOND };
   expect((await intake.act('selim.senior', file, 'lift/second', second)).body).toMatchObject({ state: 'ready-for-decision' });
-  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, now()) AS codes', [file.returnId])).rows[0].codes;
+  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, guard_now()) AS codes', [file.returnId])).rows[0].codes;
   await addReview(intake.projections, file, { ...region('unanswered'), version: 3 });
   expect(await inTheWay()).toEqual([]);
 
@@ -116,7 +116,7 @@ test('nor, where they knew of one note against it, the next', async () => {
   const file = await intake.given(noted('1'));
   await intake.act('sara.senior', file, 'lift', await request(file, { safeguard: 'SG-09' }));
   await intake.act('selim.senior', file, 'lift/second', { safeguard: 'SG-09', ...SECOND });
-  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, now()) AS codes', [file.returnId])).rows[0].codes;
+  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, guard_now()) AS codes', [file.returnId])).rows[0].codes;
   await addReview(intake.projections, file, { ...noted('1'), version: 2 });
   expect(await inTheWay()).toEqual([]);
   await addReview(intake.projections, file, { ...noted('2'), version: 3 });

@@ -27,7 +27,7 @@ const resolve = (user: Parameters<ActingIntake['act']>[0], objectionId: string, 
 const invite = async (file: CaseFile, user: string, role: string) => {
   const [issuer] = intake.issuer.issuers;
   await intake.acts.query(
-    `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, $2, $3, now(), current_setting('app.user_id'))`,
+    `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, $2, $3, guard_now(), current_setting('app.user_id'))`,
     [file.returnId, `${issuer!.issuer}|${user}`, role],
   );
 };
@@ -105,7 +105,7 @@ describe('an objection', () => {
       expect((await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 })).status).toBe(409);
       await intake.outside.query(
         `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-         VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $2)`,
+         VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
         [file.returnId, await act(intake.acts, file.returnId, 'add-evidence')],
       );
       expect((await resolve('olga.officer', objectionId, 'answered')).status).toBe(403);
@@ -186,7 +186,7 @@ describe('an objection', () => {
     const evidenceId = randomUUID();
     await intake.outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-       VALUES ($1, $2, 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $3)`,
+       VALUES ($1, $2, 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $3)`,
       [papers.returnId, evidenceId, await act(intake.acts, papers.returnId, 'add-evidence')],
     );
     expect((await resolve('sara.senior', ofPapers, 'answered')).status).toBe(200);

@@ -62,7 +62,8 @@ test('a monitor suspends a destination for every authority; only a monitor of th
   for (const without of [{}, { document: null }, { document: ' ' }])
     expect((await end('milan.monitor', body.suspensionId, without)).body.errors).toMatchObject([{ pointer: '#/document' }]);
   expect((await end('milan.monitor', body.suspensionId, { document: 'C 12/26-3' })).status).toBe(200);
-  await until(async () => (await intake.stateOf(file)) === 'ready-for-decision');
+  await intake.drain();
+  expect(await intake.stateOf(file)).toBe('ready-for-decision');
 });
 
 test('an order about a misspelt authority is refused, since it would hold nobody', async () => {
@@ -252,7 +253,7 @@ test('a start on a restored dump suspends every authority, once, until a monitor
   const insider = { sub: 'ines', organisation: 'authority-north', roles: ['monitor'] };
   for (const user of ['sara.senior', 'salma.senior', insider] as const) expect((await end(user, suspensionId)).status).toBe(403);
   await intake.acts.query(`BEGIN; SET LOCAL app.roles = 'monitor'`);
-  const ending = 'INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, $2, $3, now())';
+  const ending = 'INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, $2, $3, guard_now())';
   await expect(intake.acts.query(ending, [suspensionId, OLGA.user, REASONS])).rejects.toThrow('row-level security');
   await intake.acts.query('ROLLBACK');
 

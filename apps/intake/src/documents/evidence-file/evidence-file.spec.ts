@@ -495,7 +495,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   const arrived = (ago: string): Promise<unknown> =>
     intake.outside.query(
       `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
-       VALUES ($1, 1, 'confirmed', $2, guard_now() - $3::interval, '{}', now()) ON CONFLICT (return_id, version) DO UPDATE SET at = excluded.at`,
+       VALUES ($1, 1, 'confirmed', $2, guard_now() - $3::interval, '{}', guard_now()) ON CONFLICT (return_id, version) DO UPDATE SET at = excluded.at`,
       [file.returnId, randomUUID(), ago],
     );
   const erasures = intake.app.get(ErasureService);

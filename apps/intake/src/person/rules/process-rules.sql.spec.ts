@@ -1,5 +1,5 @@
 import { addMonths, OVERALL_LEVELS } from '@safeguard/contracts';
-import { testDatabase } from '@safeguard/testing';
+import { intakeDatabase } from '../../../test/database.js';
 import {
   act,
   addPerson,
@@ -17,7 +17,6 @@ import {
 import type { CaseFile, Given } from '../../../test/case-file.js';
 import { departureRows } from '../../../test/departure-rows.js';
 import { GUARD_TABLE } from '../../case/clearance/guard-table.js';
-import { SCHEMA } from '../../database/index.js';
 import { requiredSignatures } from '../../case/approval-rules/required-signatures.js';
 import { objectionWindowWorkingDays } from '../../travel/notified/objection-window.js';
 import { dueAt } from '../../case/time/timers.js';
@@ -25,7 +24,7 @@ import { PROCESS_RULES } from './process-rules.js';
 
 // The database guards hold their own literals. Each test takes a value from process.yaml and probes the guard on both sides of it.
 
-const database = await testDatabase('intake', SCHEMA);
+const database = await intakeDatabase();
 const connections = new Connections(database);
 const acts = await connections.open('intake_acts');
 const projections = await connections.open('intake_projections');
@@ -59,14 +58,14 @@ async function weighing(level: Given['level'] & string, trait: string): Promise<
   if (trait === 'lifted')
     await backdate(
       `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id)
-       SELECT gen_random_uuid(), $1, 1, 'SG-04', signer, 'senior-officer', now(), gen_random_uuid() FROM unnest('{one,two}'::text[]) signer`,
+       SELECT gen_random_uuid(), $1, 1, 'SG-04', signer, 'senior-officer', guard_now(), gen_random_uuid() FROM unnest('{one,two}'::text[]) signer`,
       file.returnId,
     );
   if (trait === 'refused') {
     const actId = await act(acts, file.returnId, 'refuse');
     await acts.query(
       `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
-       VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', now(), $3)`,
+       VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', $2, 'officer', guard_now(), $3)`,
       [file.returnId, OLGA.user, actId],
     );
     await act(acts, file.returnId, 'retract', actId);
@@ -101,7 +100,7 @@ describe.each(
       for (const [step, { user, role }] of signers.entries())
         await backdate(
           `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, review_id, outcome_digest, decided_at, act_id)
-             VALUES (gen_random_uuid(), $1, 1, $2, $3, 'approve', $4, $5, gen_random_uuid(), 'digest', now(), gen_random_uuid())`,
+             VALUES (gen_random_uuid(), $1, 1, $2, $3, 'approve', $4, $5, gen_random_uuid(), 'digest', guard_now(), gen_random_uuid())`,
           ...[returnId, attempt, step === 0 ? 'first' : 'second', user, role],
         );
       const suffices = first.includes(signers[0]!.role) && (second.length === 0 || second.some((role) => role === signers[1]?.role));

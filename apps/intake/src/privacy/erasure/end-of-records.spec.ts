@@ -90,7 +90,7 @@ async function tablesNaming({ returnId }: CaseFile): Promise<string[]> {
 const lost = ({ caseRef }: Pick<CaseFile, 'caseRef'>, type = 'risk-review.completed', alertKey: string | null = null) =>
   intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at, alert_key)
-     VALUES (gen_random_uuid(), gen_random_uuid(), 'intake.events', $3, 'rejected', 'Error: no', 1, $1, convert_to($2, 'UTF8'), now(), now(), $4)`,
+     VALUES (gen_random_uuid(), gen_random_uuid(), 'intake.events', $3, 'rejected', 'Error: no', 1, $1, convert_to($2, 'UTF8'), guard_now(), guard_now(), $4)`,
     [{ 'cloudEvents:subject': caseRef }, JSON.stringify({ caseRef, overallLevel: 'critical' }), type, alertKey],
   );
 const lettersOf = async ({ caseRef }: Pick<CaseFile, 'caseRef'>) =>
@@ -120,7 +120,7 @@ test('what may protect her family stays, and is told of, until somebody has deal
   await intake.app.get(DeadLetterAlerts).raise();
   const standing = `alert_key LIKE '%${file.caseRef}'`;
   expect((await intake.outside.query(`SELECT FROM dead_letter WHERE ${standing}`)).rowCount).toBe(2);
-  await intake.outside.query(`UPDATE dead_letter SET settled_at = now(), settled_as = 'replayed', body = NULL WHERE ${standing}`);
+  await intake.outside.query(`UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${standing}`);
   await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(2);
   await intake.outside.query(`UPDATE dead_letter SET alert_key = NULL WHERE ${standing}`); // handled
@@ -132,12 +132,12 @@ test('what was sent again before the erasure, and dies again after it, leaves no
   const file = await closed(await registered('60-plus'));
   await lost(file, 'risk-review.completed', `AL-33:intake:risk-review.completed:${file.caseRef}`);
   const hers = `headers ->> 'cloudEvents:subject' = '${file.caseRef}'`;
-  await intake.outside.query(`UPDATE dead_letter SET settled_at = now(), settled_as = 'replayed', body = NULL WHERE ${hers}`);
+  await intake.outside.query(`UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${hers}`);
   await erased(file);
   await intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
      SELECT gen_random_uuid(), gen_random_uuid(), queue, type, reason, error, 1, headers || jsonb_build_object('x-safeguard-replay-of', dead_letter_id),
-            '{}', now(), now() FROM dead_letter WHERE ${hers}`,
+            '{}', guard_now(), guard_now() FROM dead_letter WHERE ${hers}`,
   );
   for (let minute = 0; minute < 2; minute += 1) await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(0);

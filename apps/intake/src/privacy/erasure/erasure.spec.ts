@@ -574,7 +574,7 @@ test('danger keeps the health reports when the case is opened again to help her,
   await until(async () => (await intake.count('arrival_event', file)) === 1);
   expect((await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {})).status).toBe(200);
   await intake.outside.query(
-    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $1, 'reports', 'retention', 'system', now())`,
+    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $1, 'reports', 'retention', 'system', guard_now())`,
     [file.returnId],
   );
   await eraseDue();
@@ -641,7 +641,7 @@ test('a legal hold keeps the rest of a file while one person is erased, and is n
   await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite: ['legal'] });
   await intake.outside.query(
     `INSERT INTO erasure (erasure_id, return_id, person_ref, part, cause, asked_by, asked_at)
-     SELECT return_id, return_id, person_ref, 'person', 'request', 'dina', now() FROM person WHERE return_id = $1`,
+     SELECT return_id, return_id, person_ref, 'person', 'request', 'dina', guard_now() FROM person WHERE return_id = $1`,
     [family.returnId],
   );
   const late = await intake.post(DPO, path(family), { isHeld: true, reasons: REASONS });
@@ -865,10 +865,10 @@ test('a service that died half way goes on where it stopped, and says what it de
   await becomes(intake.acts, SARA);
   await act(intake.acts, file.returnId, 'add-evidence');
   await intake.outside.query(
-    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ('00000000-0000-7000-8000-00000000000e', $1, 'file', 'request', 'x', now())`,
+    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ('00000000-0000-7000-8000-00000000000e', $1, 'file', 'request', 'x', guard_now())`,
     [file.returnId],
   );
-  await intake.outside.query(`SELECT erase_contents('00000000-0000-7000-8000-00000000000e', $1, now())`, [
+  await intake.outside.query(`SELECT erase_contents('00000000-0000-7000-8000-00000000000e', $1, guard_now())`, [
     keyCommitment(file.returnId, key!, person!),
   ]);
   await intake.app.get(KeyStore).destroy([file.returnId]); // and here it died

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Clock, createService, Portions } from '@safeguard/platform';
+import { Clock, Portions } from '@safeguard/platform';
 import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
+import { serviceWithoutTimers } from '../../../../../libs/messaging/test/drain.js';
 import { ActingIntake, REFUSE } from '../../../test/acting-intake.js';
 import { Connections } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -30,7 +31,7 @@ const reindexed = async () => {
   await until(
     async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0,
   );
-  await until(async () => (await rows('SELECT FROM identity_match WHERE NOT is_scored')).length === 0);
+  await intake.drain();
 };
 const found = async (q: string): Promise<string[]> => {
   const { body } = await intake.post('olga.officer', '/api/returns/search', { q, purpose: 'support' });
@@ -176,8 +177,8 @@ test('two files of hers that are erased at once do not wait for each other, and 
     const client = await connections.open('super');
     await client.query(`
       INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at)
-        SELECT '${id}', return_id, 'file', 'request', 'dpo', now() FROM planned_return WHERE case_ref = '${caseRef}';
-      SELECT lapse_erasure('${id}'); SELECT pg_sleep(0.1); SELECT erase_contents('${id}', NULL, now())`);
+        SELECT '${id}', return_id, 'file', 'request', 'dpo', guard_now() FROM planned_return WHERE case_ref = '${caseRef}';
+      SELECT lapse_erasure('${id}'); SELECT pg_sleep(0.1); SELECT erase_contents('${id}', NULL, guard_now())`);
   };
   await Promise.all(files.map(erase));
   await connections.close();
@@ -243,7 +244,7 @@ describe('the key store', () => {
 
     await intake.app.close();
     await rows('TRUNCATE person_token'); // a dump that is older than every backup of the key store has no index either
-    Object.assign(intake, { app: await createService(intakeOptions(config), [[Clock, intake.clock]]) });
+    Object.assign(intake, { app: await serviceWithoutTimers(intakeOptions(config), [[Clock, intake.clock]]) });
     expect((await intake.get('mona.monitor', '/api/suspensions')).body.items).toEqual(
       expect.arrayContaining([
         expect.objectContaining({ country: 'AM', reasons: 'Unreadable: its key is lost.', endedAt: null }),

@@ -36,11 +36,11 @@ async function readyAs(identity: object, entering = () => Promise.resolve()): Pr
   const [file, vault, personRef] = [await intake.given(), intake.app.get(IdentityVault), randomUUID()];
   const keys = await vault.including(await vault.vaultOf(file.returnId), [personRef]);
   await intake.acts.query('BEGIN');
-  await intake.acts.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', now())`, [
+  await intake.acts.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', guard_now())`, [
     personRef,
     file.returnId,
   ]);
-  await intake.acts.query('INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, now())', [
+  await intake.acts.query('INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, guard_now())', [
     personRef,
     file.returnId,
     keys.seal(`person:${personRef}`, identity),
@@ -233,7 +233,8 @@ test('the database refuses approval until simultaneous registrations are scored'
   const file = await readyAs(identity, async () => void (other = await registered(identity)));
   await expect(approve(intake.acts, file)).rejects.toThrow('not scored yet');
   await intake.outside.query('SELECT link_and_hold_cases($1)', [[file.returnId]]);
-  await until(async () => [...(await halts(file)), ...(await halts(other))].includes('same-person'));
+  await intake.drain();
+  expect([...(await halts(file)), ...(await halts(other))].includes('same-person')).toBe(true);
 });
 
 test('a case lists and decides only its own matches', async () => {

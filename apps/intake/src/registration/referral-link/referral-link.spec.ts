@@ -60,7 +60,7 @@ describe('the database', () => {
     for (const role of ['senior-officer', 'system']) {
       const ending = senior.query(
         `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
-         SELECT gen_random_uuid(), stop_id, return_id, $2, $3, now(), $4 FROM stop WHERE return_id = $1`,
+         SELECT gen_random_uuid(), stop_id, return_id, $2, $3, guard_now(), $4 FROM stop WHERE return_id = $1`,
         [file.returnId, SARA.user, role, await act(senior, file.returnId, 'end-stop')],
       );
       await expect(ending).rejects.toMatchObject({ constraint: 'stop_end_kept_by_referral' });

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { addDays, dayOf } from '@safeguard/contracts';
 import supertest from 'supertest';
+import { testNow } from '@safeguard/testing';
 import { RunningIntake } from '../../../test/running-intake.js';
 import { KEY_WRAPPER } from '../../vault/key-store/key-store.service.js';
 import type { KeyWrapper } from '../../vault/key-store/key-wrapper.js';
@@ -181,7 +182,7 @@ test('unchanged cases are opened together, and one that does not open hides no b
 
 test('what was registered today, since the start, is first looked at tomorrow', async () => {
   const lookedAt = async (days: number, meanwhile?: () => Promise<unknown>): Promise<number> => {
-    await intake.moveTo(new Date(`${addDays(dayOf(new Date()), 3_650 + days)}T06:00:00Z`));
+    await intake.moveTo(new Date(`${addDays(dayOf(testNow()), 3_650 + days)}T06:00:00Z`));
     await meanwhile?.();
     const ageing = intake.app.get(AgeingService);
     // Two pages hold all cases of this file.

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { FactsOnRecord } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { baselineEvidence, baselineFacts, baselineWindow, SIGNED } from '@safeguard/testing';
+import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, testNow } from '@safeguard/testing';
 import supertest from 'supertest';
 import { dayFromNow } from '../../../test/case-file.js';
 import { as, baseline, http, intake, invite, patch, register, registered, rows, setUpReturns, today } from '../../../test/returns-setup.js';
@@ -661,7 +661,7 @@ describe('consents and invitations', () => {
   test('SG-23: only evidence signed after a withdrawal restores consent', async () => {
     const { caseRef, persons } = await registered();
     const personRef = persons[0]!.personRef;
-    const daysAgo = (days: number): string => new Date(Date.now() - days * 86_400_000).toISOString();
+    const daysAgo = (days: number): string => testNow(-days * 86_400_000).toISOString();
     const consentNow = async (): Promise<string> =>
       (await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'))).body.facts.consentStatus;
     await consent(caseRef, { personRef, code: 'CN-01', given: false, happenedAt: daysAgo(2) });

@@ -27,7 +27,7 @@ async function record({ returnId }: CaseFile, revision: number, kind: string, st
   const { to = 'NG-LA', outcome, dated, filed = 0, safeguards = null, facts = {} } = step;
   await revise(intake.acts, returnId, revision, { country: to.slice(0, 2) });
   await intake.outside.query(
-    `UPDATE return_revision SET destination_region = $3, recorded_at = now() + $4::int * interval '24 hours', facts = facts || $5
+    `UPDATE return_revision SET destination_region = $3, recorded_at = guard_now() + $4::int * interval '24 hours', facts = facts || $5
       WHERE return_id = $1 AND revision = $2`,
     [returnId, revision, to.length > 2 ? to : null, filed, facts],
   );
@@ -35,7 +35,7 @@ async function record({ returnId }: CaseFile, revision: number, kind: string, st
   if (outcome !== undefined) {
     await intake.acts.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, safeguards, act_id)
-       VALUES ($1, gen_random_uuid(), $2, $3, $4, 'shown', 'assessor', (now() AT TIME ZONE 'UTC')::date + $5::int, $6, $7)`,
+       VALUES ($1, gen_random_uuid(), $2, $3, $4, 'shown', 'assessor', (guard_now() AT TIME ZONE 'UTC')::date + $5::int, $6, $7)`,
       [returnId, revision, kind, outcome, dated, safeguards, await act(intake.acts, returnId, 'add-evidence')],
     );
   }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
-import { SIGNED, until } from '@safeguard/testing';
+import { SIGNED, until, testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
 import { act, addPaper, addPerson, approve, dayFromNow, OMAR } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -44,14 +44,14 @@ test('carries a consent refusal and its cooling-off to a new case', async () => 
   const { rows } = await intake.acts.query(`SELECT person_ref FROM person WHERE return_id = $1 AND role = 'principal'`, [willing.returnId]);
   await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, persons, act_id)
-     VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'favourable', 'issued', 'counsellor', current_date + 1, current_date + 60, $2, $3)`,
+     VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'favourable', 'issued', 'counsellor', guard_now()::date + 1, guard_now()::date + 60, $2, $3)`,
     [willing.returnId, [rows[0].person_ref], await act(intake.acts, willing.returnId, 'add-evidence')],
   );
   // A paper counts from its day.
   await expect(approve(intake.acts, willing)).rejects.toThrow(/not cleared: .*SG-23/);
   await intake.clock.advance({ days: 1 });
   await expect(approve(intake.acts, willing)).resolves.toEqual(expect.any(String));
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
 });
 
 test.each(['ends another plan', 'signs it on another file', 'signs it on this file'])(
@@ -68,7 +68,7 @@ test.each(['ends another plan', 'signs it on another file', 'signs it on this fi
     const byTheOld = await against(file);
     await recordsWord(file, 'favourable', dayFromNow(1), []);
     const byTheNew = await against(file);
-    await intake.clock.moveTo(new Date());
+    await intake.clock.moveTo(testNow());
     expect([byTheOld, byTheNew]).toEqual([['SG-23'], []]);
   },
 );
@@ -94,9 +94,9 @@ test('applies a consent refusal to the same person’s approved cases only', asy
   // Anna was typed on Berta's file and taken off it again.
   const [anna, berta] = [newToken(), newToken()];
   const file = await identify(intake.acts, await intake.given(), anna);
-  await intake.outside.query('UPDATE person SET left_at = now() WHERE return_id = $1', [file.returnId]);
+  await intake.outside.query('UPDATE person SET left_at = guard_now() WHERE return_id = $1', [file.returnId]);
   await intake.outside.query(
-    `WITH b AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES (gen_random_uuid(), $1, 'principal', now()) RETURNING person_ref)
+    `WITH b AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES (gen_random_uuid(), $1, 'principal', guard_now()) RETURNING person_ref)
      INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT $2, $1, person_ref, true FROM b`,
     [file.returnId, berta],
   );
@@ -110,7 +110,7 @@ async function withoutHer(token: number, found: (file: CaseFile, personRef: stri
   const file = await identify(intake.acts, await intake.given(), newToken());
   const personRef = await addPerson(intake.acts, file, token);
   await found(file, personRef);
-  await intake.acts.query('UPDATE person SET left_at = clock_timestamp() WHERE person_ref = $1', [personRef]);
+  await intake.acts.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [personRef]);
   return file;
 }
 const unfit = (file: CaseFile, personRef?: string) =>
@@ -178,9 +178,9 @@ describe('a failed pre-departure check on an unapproved case', () => {
       await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked.', personRef: rows[0].person_ref });
       await intake.app.get(ErasureService).eraseDue(new Portions());
     }
-    await intake.acts.query('UPDATE person SET left_at = now() WHERE return_id = $1 AND left_at IS NULL', [file.returnId]);
+    await intake.acts.query('UPDATE person SET left_at = guard_now() WHERE return_id = $1 AND left_at IS NULL', [file.returnId]);
     await intake.acts.query(
-      `WITH she AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', now()))
+      `WITH she AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', guard_now()))
        INSERT INTO person_token (token, return_id, person_ref, identifying) VALUES ($3, $2, $1, true)`,
       [randomUUID(), file.returnId, token],
     );
@@ -317,7 +317,7 @@ test('does not carry a lawyer over to a removed companion or a shared number', a
   const [hers, token] = [await register(named('Halyna Vyhadana')), newToken()];
   const companion = await addPerson(intake.acts, hers, token);
   const [takenOff, husband] = [await identify(intake.acts, await intake.given(), token), await register(named('Taras Vyhadanyi'))];
-  await intake.outside.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [companion]);
+  await intake.outside.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [companion]);
   await intake.act('olga.officer', hers, 'access', { userId: 'https://id.example|hers', role: 'representative' }, {});
   expect((await view(husband)).relatedFiles).toMatchObject([{ outcome: 'open' }]);
   const withMiddleName = await view(await register(named('Halyna Ivanivna Vyhadana')));
@@ -346,7 +346,7 @@ test('keeps the effect of an upheld objection on the next case', async () => {
 });
 
 describe('partner reports after a first return', () => {
-  const about = ({ caseRef }: CaseFile, version: number) => ({ caseRef, version, partnerId: randomUUID(), at: new Date().toISOString() });
+  const about = ({ caseRef }: CaseFile, version: number) => ({ caseRef, version, partnerId: randomUUID(), at: testNow().toISOString() });
   const arrived = (file: CaseFile, condition: 'safe' | 'concern' = 'safe') =>
     messageOf(ArrivalConfirmed, { ...about(file, 2), condition, handoverAccepted: true });
   const harmed = (file: CaseFile) => messageOf(ConcernRaised, { ...about(file, 3), organisation: 'ngo-harbour', safety: 'harmed' });
@@ -354,7 +354,7 @@ describe('partner reports after a first return', () => {
   const visited = (file: CaseFile, adverse: boolean, stopped = false) =>
     messageOf(FollowUpRecorded, { ...about(file, 3), followUpId: randomUUID(), month: 1, adverse, last: false, stopped });
   const overdue = (file: CaseFile, version: number, secondInARow: boolean) =>
-    messageOf(FollowUpOverdue, { ...about(file, version), followUpId: randomUUID(), dueAt: new Date().toISOString(), secondInARow });
+    messageOf(FollowUpOverdue, { ...about(file, version), followUpId: randomUUID(), dueAt: testNow().toISOString(), secondInARow });
   async function reports(file: CaseFile, messages: readonly object[]): Promise<void> {
     const before = await intake.count('arrival_event', file);
     for (const message of messages) await intake.partner.say(message);
@@ -436,7 +436,7 @@ describe('partner reports after a first return', () => {
     await reports(first, [arrived(first)]);
     await intake.acts.query(
       `INSERT INTO closing (closing_id, return_id, reason, attempts, closed_at, recorded_at, act_id)
-       VALUES (gen_random_uuid(), $1, 'untraceable', '[]', now(), now(), $2)`,
+       VALUES (gen_random_uuid(), $1, 'untraceable', '[]', guard_now(), guard_now(), $2)`,
       [first.returnId, await act(intake.acts, first.returnId, 'close')],
     );
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(['same-person']);
@@ -472,7 +472,7 @@ test('does not let a stated record answer a finding for the next case', async ()
 test('starts the next case’s cooling-off when the refusal was recorded', async () => {
   const token = newToken();
   const first = await identify(intake.acts, await intake.given(), token);
-  const happenedAt = new Date(Date.now() - 40 * 86_400_000).toISOString();
+  const happenedAt = testNow(-40 * 86_400_000).toISOString();
   expect(
     (await intake.act('olga.officer', first, 'withdrawal', { by: 'person', reasons: 'She stays, she said.', happenedAt })).status,
   ).toBe(200);
@@ -563,7 +563,7 @@ test('a consent refusal follows the person as a companion', async () => {
   expect(await suspendedFor(approved)).toEqual(['SG-23']);
 
   await intake.outside.query(
-    `UPDATE withdrawal SET withdrawn_at = now() - interval '2 days', recorded_at = now() - interval '2 days' WHERE return_id = $1`,
+    `UPDATE withdrawal SET withdrawn_at = guard_now() - interval '2 days', recorded_at = guard_now() - interval '2 days' WHERE return_id = $1`,
     [own.returnId],
   );
   expect([await agrees(approved), await agrees(approved, he), await agrees(approved, she)]).toEqual([['SG-23'], ['SG-23'], []]);
@@ -574,7 +574,7 @@ test('a companion’s refusal survives removal and re-entry', async () => {
   await addPerson(intake.acts, file);
   const before = await addPerson(intake.acts, file, token);
   await recordsWord(file, 'adverse', dayFromNow(-1), [before]);
-  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
+  await intake.acts.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [before]);
   await addPerson(intake.acts, file);
   expect(await against(file)).toEqual([]);
   const again = await addPerson(intake.acts, file, token);
@@ -588,7 +588,7 @@ test('a companion’s refusal survives their erasure', async () => {
   await recordsWord(file, 'adverse', dayFromNow(-1), [companion]);
   for (let times = 0; times < 2; times += 1) {
     const personRef = companion;
-    await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [personRef]);
+    await intake.acts.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [personRef]);
     companion = await addPerson(intake.acts, file, token);
     await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She was entered twice.', personRef });
     await intake.app.get(ErasureService).eraseDue(new Portions());
@@ -644,7 +644,7 @@ test('a refusal survives erasure followed by removal and re-entry', async () => 
   const file = await identify(intake.acts, await intake.given(), newToken());
   const before = await addPerson(intake.acts, file, token);
   await erase(first);
-  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
+  await intake.acts.query('UPDATE person SET left_at = guard_now() WHERE person_ref = $1', [before]);
   await addPerson(intake.acts, file);
   expect(await against(file)).toEqual([]);
   await addPerson(intake.acts, file, token);
@@ -709,7 +709,7 @@ test('a finding about a child needs valid evidence about that child', async () =
   const determined = async (outcome: string, about: string, days: number): Promise<string> => {
     const { rows } = await intake.outside.query<{ evidence_id: string }>(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
-       VALUES ($1, gen_random_uuid(), 1, 'EV-18', $2, 'shown', 'panel', current_date - $3::int, ARRAY[$4::uuid], $5) RETURNING evidence_id`,
+       VALUES ($1, gen_random_uuid(), 1, 'EV-18', $2, 'shown', 'panel', guard_now()::date - $3::int, ARRAY[$4::uuid], $5) RETURNING evidence_id`,
       [file.returnId, outcome, days, about, await act(intake.acts, file.returnId, 'add-evidence')],
     );
     return rows[0]!.evidence_id;
@@ -742,7 +742,7 @@ test.each([
   const child = await identify(intake.acts, await intake.given({ ownWish, partyId }), token);
   await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-     VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'adverse', 'stated', 'person', current_date, $2)`,
+     VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'adverse', 'stated', 'person', guard_now()::date, $2)`,
     [parent.returnId, await act(intake.acts, parent.returnId, 'add-evidence')],
   );
   await identify(intake.acts, parent, token);

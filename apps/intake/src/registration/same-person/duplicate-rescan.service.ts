@@ -1,7 +1,7 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, Optional } from '@nestjs/common';
 import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock } from '@safeguard/platform';
+import { Clock, SystemClock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
 import { MatchScoringService } from '../matching/match-scoring.service.js';
@@ -26,6 +26,8 @@ export class DuplicateRescanService {
     private readonly outbox: Outbox,
     private readonly clock: Clock,
     private readonly matching: MatchScoringService,
+    /** Actions are found by their ids, which begin with the host's time. */
+    @Optional() private readonly hostClock: SystemClock = new SystemClock(),
   ) {}
 
   /** Returns 1 while there may be more, 0 at the end of a look. One that left a case out is made again. */
@@ -44,7 +46,7 @@ export class DuplicateRescanService {
   }
 
   private async begin(): Promise<Look> {
-    const begunAt = this.clock.now();
+    const begunAt = this.hostClock.now();
     const last = await this.worker.run(SYSTEM, lastSecondLook);
     return { begunAt, afterId: firstIdAt(Math.min(last.getTime(), begunAt.getTime()) - LOOK_BACK_MS) };
   }

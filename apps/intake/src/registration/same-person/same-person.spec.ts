@@ -5,7 +5,7 @@ import { Outbox } from '@safeguard/messaging';
 import { transactionsToken } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import type { Portion } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { AdjustableClock, until, testNow } from '@safeguard/testing';
 import type pg from 'pg';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import { act, approve, becomes, dayFromNow, OMAR, SARA } from '../../../test/case-file.js';
@@ -28,7 +28,6 @@ import {
 import type { User } from '../../../test/linked-cases-setup.js';
 import { MatchScoringService } from '../matching/match-scoring.service.js';
 import { DuplicateRescanService } from './duplicate-rescan.service.js';
-import { SamePersonWorker } from './same-person.worker.js';
 
 setUpLinkedCases();
 
@@ -36,7 +35,7 @@ async function refuse(acts: pg.Client, file: CaseFile): Promise<void> {
   const actId = await act(acts, file.returnId, 'refuse');
   await acts.query(
     `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
-     VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', current_setting('app.user_id'), 'officer', now(), $2)`,
+     VALUES (gen_random_uuid(), $1, 1, 1, 'first', 'refuse', current_setting('app.user_id'), 'officer', guard_now(), $2)`,
     [file.returnId, actId],
   );
   await acts.query(`UPDATE planned_return SET state = 'refused' WHERE return_id = $1`, [file.returnId]);
@@ -78,6 +77,11 @@ test('needs one review of linked cases, by somebody other than the registrar', a
   expect((await review('selim.senior', file, relatedFiles)).body.type).toBe('/problems/nothing-held');
 });
 
+const rescanBy = (hostClock?: AdjustableClock) => {
+  const { app, clock } = intake;
+  return new DuplicateRescanService(app.get(transactionsToken('worker')), app.get(Outbox), clock, app.get(MatchScoringService), hostClock);
+};
+
 test('the duplicate rescan pages through every action once', async () => {
   const { caseRef } = (await intake.post('olga.officer', '/api/returns', {})).body;
   await intake.act('olga.officer', { caseRef }, 'stop', { reasons: REASONS }, {});
@@ -89,22 +93,17 @@ test('the duplicate rescan pages through every action once', async () => {
       return rows;
     }
   }
-  // Not the one of the worker, which would turn the pages too.
-  const looks = new DuplicateRescanService(
-    intake.app.get(transactionsToken('worker')),
-    intake.app.get(Outbox),
-    intake.clock,
-    intake.app.get(MatchScoringService),
-  );
+  const looks = rescanBy();
   while ((await looks.next(new OneByOne())) > 0);
   expect(seen.filter((each) => each === caseRef)).toHaveLength(2);
 });
 
 test('relates a case to its party and linked cases, not to possible matches', async () => {
   const [token, partyId] = [newToken(), randomUUID()];
-  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
-    partyId,
-  ]);
+  await intake.acts.query(
+    `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`,
+    [partyId],
+  );
   const before = await identify(intake.acts, await intake.given(), token);
   const [mother, child] = [await identify(intake.acts, await intake.given({ partyId }), token), await intake.given({ partyId })];
   await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = $1`, [before.returnId]);
@@ -179,7 +178,8 @@ test('blocks approval, also in SQL, until a senior officer reviews the linked ca
   const earlier = await identify(south, await intake.givenBy(south, 'authority-south'), token);
   await refuse(south, earlier);
   const file = await identify(intake.acts, await intake.given(), token);
-  await until(async () => (await intake.stateOf(file)) === 'blocked');
+  await intake.drain();
+  expect(await intake.stateOf(file)).toBe('blocked');
   await expect(approve(intake.acts, file)).rejects.toThrow(/not cleared: G-08/);
   const refused = await intake.act('omar.officer', file, 'decision', APPROVE);
   expect([refused.status, refused.body.type]).toEqual([409, '/problems/not-cleared']);
@@ -206,7 +206,7 @@ test('forbids the registrar to end the hold, also in SQL', async () => {
   const end = async (): Promise<unknown> =>
     intake.acts.query(
       `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
-       VALUES (gen_random_uuid(), $1, $2, current_setting('app.user_id'), 'senior-officer', now(), $3)`,
+       VALUES (gen_random_uuid(), $1, $2, current_setting('app.user_id'), 'senior-officer', guard_now(), $3)`,
       [rows[0]!.stop_id, file.returnId, await act(intake.acts, file.returnId, 'end-stop')],
     );
   await expect(end()).rejects.toThrow('The earlier files of this person are reviewed first');
@@ -247,9 +247,10 @@ test('links concurrent registrations at signing and by rescan', async () => {
     (await intake.act('olga.officer', other, 'access', { userId: 'https://id.example|lawyer', role: 'representative' }, {})).status,
   ).toBe(201);
   // Intake was stopped for an hour before it had looked.
+  const hostClock = new AdjustableClock();
   for (const hours of [1, -1]) {
-    await intake.clock.advance({ hours });
-    await intake.app.get(SamePersonWorker).runDue();
+    hostClock.advance({ hours });
+    await rescanBy(hostClock).next(new Portions());
     expect(await intake.count('stop', other)).toBe(1);
   }
 });
@@ -272,7 +273,7 @@ test('rejects a review that missed a concurrent objection', async () => {
   await becomes(intake.acts, SARA);
   const slipped = intake.acts.query(
     `INSERT INTO earlier_file_review (file_ref, return_id, outcome, shown, reviewed_by, reviewed_at, act_id)
-     VALUES ($1, $2, 'suspended', $3, current_setting('app.user_id'), now(), $4)`,
+     VALUES ($1, $2, 'suspended', $3, current_setting('app.user_id'), guard_now(), $4)`,
     [read.fileRef, file.returnId, read.questions, await act(intake.acts, file.returnId, 'review-earlier-files')],
   );
   await expect(slipped).rejects.toThrow('What is open on that file is not what was looked at');
@@ -282,7 +283,7 @@ test('rejects a review that missed a concurrent objection', async () => {
   await intake.outside.query('BEGIN');
   await intake.outside.query(
     `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id)
-     VALUES (gen_random_uuid(), $1, 1, 'mona', 'monitor', 'monitor-rapporteur', now(), $2)`,
+     VALUES (gen_random_uuid(), $1, 1, 'mona', 'monitor', 'monitor-rapporteur', guard_now(), $2)`,
     [first.returnId, await act(intake.outside, first.returnId, 'object')],
   );
   const answering = answer('sara.senior', file, [again]);
@@ -452,7 +453,7 @@ describe('registering a family member again', () => {
     const father = { identity: { names: [{ full }], birthDate, numbers } };
     const son = {
       names: [{ full: birthDate === undefined ? `Omar ${full}` : full }],
-      birthDate: String(new Date().getUTCFullYear() - 11),
+      birthDate: String(testNow().getUTCFullYear() - 11),
       numbers,
     };
     await givenUp({ persons: [father, along(son)] });
@@ -577,7 +578,7 @@ test('reviews many linked cases in rounds and bars each reviewer from approving'
   const others = [];
   while (others.length < 101) others.push((await intake.given()).returnId);
   const file = await intake.given();
-  await intake.outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT $1, unnest($2::uuid[]), now()', [
+  await intake.outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT $1, unnest($2::uuid[]), guard_now()', [
     file.returnId,
     others,
   ]);

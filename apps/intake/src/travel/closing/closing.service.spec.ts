@@ -135,7 +135,7 @@ test('a last visit at which nobody was reached completes nothing, and is no sign
 
 test('T-14: untraceable takes ninety days and four attempts in two ways after the last sign, and halts her family', async () => {
   const partyId = randomUUID();
-  const family = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`;
+  const family = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`;
   await intake.acts.query(family, [partyId]);
   const [sister, file] = [await intake.given({ partyId }), await arrived('safe', { partyId })];
   const signAt = intake.clock.now().getTime();

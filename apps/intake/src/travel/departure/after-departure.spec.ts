@@ -86,7 +86,7 @@ describe('a revision abroad with expired evidence', () => {
     const file = await departed();
     await intake.acts.query(
       `INSERT INTO service_choice (service_choice_id, return_id, revision, service, choice, chosen_at, act_id)
-       VALUES (gen_random_uuid(), $1, 1, 'SV-09', 'declined-after-counselling', now(), $2)`,
+       VALUES (gen_random_uuid(), $1, 1, 'SV-09', 'declined-after-counselling', guard_now(), $2)`,
       [file.returnId, await act(intake.acts, file.returnId, 'choose-service')],
     );
     const ever = { name: 'ever', from: new Date(0), before: new Date('2100-01-01') };
@@ -119,7 +119,7 @@ describe('a revision abroad with expired evidence', () => {
     await intake.outside.query(
       `WITH papers AS (
          INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-         SELECT $1, gen_random_uuid(), 1, kind, 'favourable', 'shown', 'authority', current_date, $2 FROM unnest('{EV-12,EV-28}'::text[]) kind
+         SELECT $1, gen_random_uuid(), 1, kind, 'favourable', 'shown', 'authority', guard_now()::date, $2 FROM unnest('{EV-12,EV-28}'::text[]) kind
          RETURNING evidence_id)
        INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) SELECT $1, evidence_id, 2, $2 FROM papers`,
       [file.returnId, await act(intake.acts, file.returnId, 'retract-evidence')],

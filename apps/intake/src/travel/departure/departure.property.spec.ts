@@ -1,17 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { testDatabase } from '@safeguard/testing';
 import fc from 'fast-check';
 import { DataSource } from 'typeorm';
+import { intakeDatabase } from '../../../test/database.js';
 import { addPerson, approve, becomes, Connections, givenCase, OLGA, SARA } from '../../../test/case-file.js';
 import { departureRows } from '../../../test/departure-rows.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { SCHEMA } from '../../database/index.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { DepartureService } from './departure.service.js';
 
-const database = await testDatabase('intake', SCHEMA);
+const database = await intakeDatabase();
 const connections = new Connections(database);
 const acts = await connections.open('intake_acts');
 const projections = await connections.open('intake_projections');
@@ -64,7 +63,7 @@ async function write(w: World) {
   await clockAt('0');
   const partyId = w.relative === 'none' ? undefined : randomUUID();
   if (partyId !== undefined)
-    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+    await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
       partyId,
     ]);
   const own = await approvedCase(w, partyId);

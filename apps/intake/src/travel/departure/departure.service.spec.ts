@@ -9,7 +9,7 @@ import {
   USUAL_CALENDAR,
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { until } from '@safeguard/testing';
+import { until, testNow } from '@safeguard/testing';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import {
   addConfirmation,
@@ -45,7 +45,6 @@ import {
 import { confirmationMessage } from '../../../test/running-intake.js';
 import { EIGHT } from '../../../test/standing.js';
 import { BlindIndexService } from '../../registration/blind-index/blind-index.service.js';
-import { BlindIndexWorker } from '../../registration/blind-index/blind-index.worker.js';
 import { daysToObject } from '../notified/objection-window.js';
 
 setUpDepartures();
@@ -499,7 +498,7 @@ describe('departure guards', () => {
   });
 
   test('G-12: does not count a notification made while an addition awaited review', async () => {
-    await intake.clock.moveTo(new Date());
+    await intake.clock.moveTo(testNow());
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
     await revise(intake.acts, file.returnId, 2, { additive: true });
@@ -519,7 +518,6 @@ describe('departure guards', () => {
   test('blocks departure until older names are indexed', async () => {
     const file = await givenTraveller();
     const { body } = await intake.post('olga.officer', '/api/returns', { persons: [{ identity: { names: [{ full: 'Not Yet' }] } }] });
-    await intake.app.get(BlindIndexWorker).onModuleDestroy();
     await intake.outside.query('INSERT INTO person_to_index VALUES ($1)', [body.persons[0].personRef]);
     expect((await depart(file)).body).toMatchObject({ status: 503, type: '/problems/standing-unknown' });
     await intake.app.get(BlindIndexService).catchUp();
@@ -645,7 +643,7 @@ describe('departure guards', () => {
   });
 
   test('G-11: blocks approval until a failed check is repeated', async () => {
-    await intake.clock.moveTo(new Date());
+    await intake.clock.moveTo(testNow());
     const [file, undecided] = [await intake.given(), await intake.given()];
     await intake.act('sara.senior', file, 'decision', APPROVE);
     const unfit = { kind: 'fitness', outcome: 'fails' };
@@ -861,7 +859,7 @@ describe('concurrency', () => {
 });
 
 test('issues no approval letter once the approval has fallen', async () => {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   const ends = [
     ['withdrawal', { by: 'authority', ...REASONS }, { revision: 1 }],
     ['closing', { reason: 'transferred', explanation: REASONS.reasons }, { revision: 1 }],
@@ -878,7 +876,7 @@ test('issues no approval letter once the approval has fallen', async () => {
 });
 
 test('rejects a notification of another decision unless it was not understood', async () => {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   const letter = await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
@@ -890,7 +888,7 @@ test('rejects a notification of another decision unless it was not understood', 
 });
 
 test('previews the earliest departure, open steps and the letter', async () => {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   const file = await intake.given();
   const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
   const letterFor = (user: DemoUserName) => intake.get(user, `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
@@ -922,7 +920,7 @@ test('previews the earliest departure, open steps and the letter', async () => {
 });
 
 test('names no last day in the letter until everybody is notified', async () => {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   const file = await intake.given({ child: true });
   for (const [user, role] of [
     ['gabor.guardian', 'guardian'],
@@ -953,7 +951,7 @@ test('keeps the last day in the letter after departure', async () => {
 });
 
 test('asks for each traveller’s checks only once they would count', async () => {
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
   planTravelDay();
   const file = await intake.given();
   const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(async () => {
   await becomes(intake.acts, OLGA);
-  await intake.clock.moveTo(new Date());
+  await intake.clock.moveTo(testNow());
 });
 
 const REASONS = { reasons: 'We looked at the whole file again and it holds.' };
@@ -300,12 +300,14 @@ test('handing the refused file over frees no file of who recorded the refusal, a
   const [north, south] = [await intake.given(), await inTheSouth(token)];
   await addPerson(intake.acts, north, token);
   const isStored = async () => (await intake.count('planned_return', south, "'admission-anew' = ANY (state_reasons)")) === 1;
-  await until(async () => (await intake.count('planned_return', south, 'next_change_at <= guard_now()')) === 0);
+  await intake.drain();
+  expect(await intake.count('planned_return', south, 'next_change_at <= guard_now()')).toBe(0);
   expect(await isStored()).toBe(false);
 
   expect((await intake.act('sara.senior', refused, 'hand-over', { to: 'authority-south', ...REASONS })).status).toBe(200);
   for (const file of [north, south]) expect(await guarded(file)).toContain('admission-anew');
-  await until(isStored);
+  await intake.drain();
+  expect(await isStored()).toBe(true);
 });
 
 test('a new file on which nobody has acted says what it waits for, in the case and in the lists', async () => {
@@ -315,7 +317,8 @@ test('a new file on which nobody has acted says what it waits for, in the case a
   const { state, turn } = await view(file);
   expect(turn).toMatchObject({ about: 'admission-anew' });
   expect(state).not.toBe('ready-for-decision');
-  await until(async () => (await intake.count('planned_return', file, `state = '${state}' AND turn_about = 'admission-anew'`)) === 1);
+  await intake.drain();
+  expect(await intake.count('planned_return', file, `state = '${state}' AND turn_about = 'admission-anew'`)).toBe(1);
   expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['admission-anew']);
 });
 

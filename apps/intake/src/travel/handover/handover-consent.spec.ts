@@ -350,7 +350,7 @@ test('a refusal after a final decision keeps the letter and survives erasure', a
     outcome: 'refused',
   });
   await intake.outside.query(
-    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES (gen_random_uuid(), $1, 'file', 'request', 'dpo', now())`,
+    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES (gen_random_uuid(), $1, 'file', 'request', 'dpo', guard_now())`,
     [file.returnId],
   );
   expect((await say(file, 'CN-01', false)).body).toMatchObject({ state: 'closed', revision: 2 });

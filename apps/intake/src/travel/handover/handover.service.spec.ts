@@ -1,6 +1,6 @@
 import { ArrivalMissed, AttentionCleared, AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, testNow } from '@safeguard/testing';
 import type pg from 'pg';
 import { APPROVE } from '../../../test/acting-intake.js';
 import { addPerson, Connections, dayFromNow } from '../../../test/case-file.js';
@@ -155,7 +155,7 @@ test('shows the journey that was taken, of two with one arrival time', async () 
     }
     expect((await read('carla.coordinator', file)).body.diversion).toEqual({ place: 'ABV', scheduledArrivalAt });
   } finally {
-    await intake.clock.moveTo(new Date());
+    await intake.clock.moveTo(testNow());
   }
 });
 
@@ -168,7 +168,7 @@ describe('with a flight booked', () => {
     await intake.act('omar.officer', file, 'decision', APPROVE);
     return file;
   }
-  afterEach(() => intake.clock.moveTo(new Date()));
+  afterEach(() => intake.clock.moveTo(testNow()));
 
   test('alerts the partner to an earlier removal and hides the flight', async () => {
     const file = await booked();
