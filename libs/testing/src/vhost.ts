@@ -8,28 +8,13 @@ export interface TestVhost {
   remove(): Promise<void>;
 }
 
-const TRIES = 9;
-
-/** Asking the broker's node from outside fails now and then while the machine is busy; both questions may be repeated. */
-async function patiently(ask: () => Promise<void>): Promise<void> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      await ask();
-      return;
-    } catch (error) {
-      if (tries === TRIES) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 200 * tries));
-    }
-  }
-}
-
 /** Makes one on the broker of the test run (TEST_AMQP_URL, TEST_RABBIT_CONTROL). */
 export async function testVhost(): Promise<TestVhost> {
   const broker = process.env['TEST_AMQP_URL'];
   if (broker === undefined) throw new Error('TEST_AMQP_URL is not set: run tests through npm test or jest with its global set-up');
   const name = `t_${randomBytes(6).toString('hex')}`;
-  await patiently(() => createVhost(name));
+  await createVhost(name);
   const url = new URL(broker);
   url.pathname = `/${name}`;
-  return { url: url.toString(), name, remove: () => patiently(() => deleteVhost(name)) };
+  return { url: url.toString(), name, remove: () => deleteVhost(name) };
 }
