@@ -35,6 +35,7 @@ describe('arrival and follow-up', () => {
     const page = await consoles.at('carla.coordinator', `/requests/${id}`, { width: 360 });
     const danger = page.getByRole('region', { name: 'Is the person in danger?' });
     await danger.waitFor();
+    await page.getByText(saying('partner:request.details')).click();
     await page.getByText('Albania, Tiranë').waitFor();
     await page.getByText('Accompanying dependants').waitFor();
     await page.context().setOffline(true);
@@ -279,6 +280,7 @@ describe('arrival and follow-up', () => {
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
     await page.getByRole('button', { name: 'Met earlier?' }).click();
     await page.getByLabel('When was the person met?').fill('2002-01-01T10:00');
+    await page.getByText(saying('partner:arrival.other')).click();
     await page.getByRole('button', { name: 'Met, but not in our care' }).click();
     await until(async () =>
       (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),
@@ -328,6 +330,7 @@ describe('arrival and follow-up', () => {
     const caseRef = await left(mesh);
     const { id } = await requestFor(mesh, caseRef);
     const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
+    await partner.getByText(saying('partner:arrival.other')).click();
     await partner.getByRole('button', { name: 'Met, but not in our care' }).click();
     await partner.getByText(saying('partner:arrival.recorded')).waitFor();
     await partner.getByRole('button', { name: 'In our care, but we have a concern' }).click();
@@ -365,6 +368,7 @@ describe('arrival and follow-up', () => {
     await show(page, `/requests/${id}`);
     const arrival = page.getByRole('region', { name: 'Expected: 3' });
     await arrival.getByRole('button', { name: 'safe with the confirmed guardian' }).waitFor();
+    await arrival.getByText(saying('partner:arrival.other')).click();
     for (const [name, reason] of [
       ['Not all travellers arrived', 'somebody-missing'],
       ['not handed to the confirmed guardian', 'handover-refused'],

@@ -1,10 +1,12 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, changedByTwo, confirmed, inState, registered, takenAway } from './cases.js';
+import { baselineCase, caseOf, changedByTwo, confirmed, dayFrom, flightToTirana, inState, ready, registered, takenAway } from './cases.js';
 import { Mesh } from './mesh.js';
 
 let mesh: Mesh;
 beforeAll(async () => {
-  mesh = await Mesh.start({ environment: { NOTIFICATION_PUBLIC_URL: 'https://safeguard.example.org' } });
+  mesh = await Mesh.start({
+    environment: { NOTIFICATION_PUBLIC_URL: 'https://safeguard.example.org', REINTEGRATION_PARTNER_CONTACT_PHONE: '+1 555 0120' },
+  });
   const { body } = await mesh.get('otto.operator', '/api/partners');
   const partners = body.items as { partnerId: string; organisation: string; version: number }[];
   await changedByTwo(
@@ -66,4 +68,25 @@ test("a monitor's stop pauses a confirmed request, and its end resumes it with t
   await untilPaused(caseRef, false);
   await until(() => mailsAbout(number).some((text) => text.includes('The pause has ended')));
   expect((await caseOf(mesh, caseRef)).body.support.uncovered).toEqual([]);
+}, 120_000);
+
+test('after approval and consent, a booking mails the arrival time, the authority and a number, but no name or flight', async () => {
+  const caseRef = await ready(mesh);
+  const number = await untilPaused(caseRef, false);
+  const { revision, persons } = (await caseOf(mesh, caseRef)).body;
+  const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+  expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approval, revision as number)).status).toBeLessThan(
+    300,
+  );
+  const journey = { legs: [flightToTirana(dayFrom(mesh, 22), 10)], returns: [caseRef] };
+  expect((await mesh.send('olga.officer', 'post', '/api/journeys', journey)).status).toBe(201);
+  const mail = await until(() => mailsAbout(number).find((text) => text.includes('The arrival is booked')));
+  for (const part of ['12:00 (Europe/Tirane)', 'Return Authority North', '+1 555 0120']) expect(mail).toContain(part);
+  const { body: handover } = await mesh.get('carla.coordinator', `/api/returns/${caseRef}/handover`);
+  const page = await mesh.visitor(/\/api\/answers\/\S+/.exec(mail)![0]);
+  for (const secret of ['XX 123', handover.persons[0].names[0].family]) expect(mail + page.text).not.toContain(secret);
+
+  const refusal = { personRef: persons[0].personRef, code: 'CN-02', given: false, language: 'sq', whose: 'person' };
+  expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, refusal)).status).toBe(201);
+  await until(async () => (await mesh.get('carla.coordinator', '/api/support-requests?booked=true')).body.items.length === 0);
 }, 120_000);

@@ -95,7 +95,10 @@ const OPERATORS_SETTINGS = {
     'HTTP_PROXY',
     'NO_PROXY',
   ],
-  'reintegration-partner': prefixed('REINTEGRATION_PARTNER', 'DEMONSTRATION_PLACES DUE_POLL_MS'),
+  'reintegration-partner': [
+    ...prefixed('REINTEGRATION_PARTNER', 'CONTACT_PHONE DEMONSTRATION_PLACES DUE_POLL_MS'),
+    'GATEWAY_ORGANISATION_NAMES',
+  ],
   notification: prefixed('NOTIFICATION', 'SMS_URL SMS_BODY SMS_HEADERS WEBHOOK_PRIVATE_HOSTS STORM_SIZE DUE_POLL_MS'),
   gateway: [
     ...prefixed('GATEWAY', 'TRUSTED_PROXIES ORGANISATION_NAMES SESSION_IDLE_SECONDS SESSION_ABSOLUTE_SECONDS'),
@@ -184,6 +187,9 @@ export function environmentOf(
         DATABASE_URL: database('reintegration_partner_app'),
         AUDIT_KEY_FILE: auditKeyFile(service),
         REINTEGRATION_PARTNER_DEMONSTRATION: String(demonstration),
+        ...(demonstration
+          ? { GATEWAY_ORGANISATION_NAMES: JSON.stringify(INVENTED_ORGANISATIONS), REINTEGRATION_PARTNER_CONTACT_PHONE: '+1 555 0120' }
+          : {}),
       };
     case 'notification':
       return {

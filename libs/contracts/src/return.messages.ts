@@ -140,6 +140,8 @@ export class ReturnStatusChanged extends NewsOfReturn {
   @IsArray() @ArrayMaxSize(100) @Matches(/^[A-Za-z0-9-]{1,40}$/, { each: true }) reasons!: string[];
   /** As in `return.support-checked`, which this message then replaces. Absent while unknown, after departure, and in earlier versions. */
   @IsOptional() @IsBoolean() supportPaused?: boolean;
+  /** Present together with `supportPaused`. */
+  @IsOptional() @IsBoolean() arrivalShared?: boolean;
 }
 
 /** Whether the support request is paused, because a stated legal bar or a hold may prevent the return. Never names the cause. */
@@ -147,6 +149,8 @@ export class ReturnSupportChecked extends AboutReturn {
   static readonly type: string = 'return.support-checked';
   static readonly version: number = 1;
   @IsBoolean() supportPaused!: boolean;
+  /** The lead and receiving partners may know the arrival time: the return is approved and booked, and the person consents (CN-02). */
+  @IsBoolean() arrivalShared!: boolean;
 }
 
 /** Something on file is new although the state is the same: a signature, a promise of support, a journey. Says nothing of it. */

@@ -15,3 +15,4 @@ export * from './policy-parts.js';
 export * from './policy-sides.js';
 export * from './policy-views.js';
 export { invalidToken, isTokensFault, TokenVerifier } from './token-verifier.js';
+export { organisationNames } from './organisation-names.config.js';

@@ -85,7 +85,7 @@ export function purposeOf(rolesOnCase: readonly Role[]): Purpose | undefined {
 const OFFER = [
   ...['supportRequestId', 'number', 'version', 'state', 'offeredAt', 'answerBy', 'partnerId', 'partnerName', 'country', 'region'],
   ...['plannedWeeks', 'ageBand', 'gender', 'languages', 'services', 'accessibility', 'excludedPlaces', 'funding', 'notes', 'confirmation'],
-  ...['provisional', 'paused', 'changes', 'host', 'accompanyingChildren', 'authority'],
+  ...['provisional', 'paused', 'changes', 'host', 'accompanyingChildren', 'authorityName', 'contactPhone'],
 ] as const;
 
 /**

@@ -1,7 +1,7 @@
 import { Controller, Get, Header, HttpCode, Post, Req, Res } from '@nestjs/common';
 import { ApiHeader, ApiOkResponse } from '@nestjs/swagger';
 import { accountMark } from '@safeguard/contracts';
-import { Public, TokenVerifier } from '@safeguard/identity';
+import { Public, TokenVerifier, organisationNames } from '@safeguard/identity';
 import { ApiProblems, Seal } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { SessionDoor } from '../door/session-door.service.js';
@@ -10,7 +10,6 @@ import { cookieIn, cookieNames, csrfTokenOf } from '../session/secrets.js';
 import { isSessionEnded, sessionEnded, Sessions } from '../session/session.service.js';
 import type { OpenSession } from '../session/session.service.js';
 import { SignInIssuers } from './issuers.client.js';
-import { organisationNames } from './organisation-names.config.js';
 import { SignedInDto, SignedOutDto } from './session.dto.js';
 import { SignOut } from './sign-out.service.js';
 import { TokenRenewal } from './token-renewal.service.js';

@@ -385,8 +385,9 @@ CREATE TABLE letter (
   used_at timestamp with time zone,
   -- When the link of a promise was first followed
   opened_at timestamp with time zone,
-  ends_pause boolean NOT NULL DEFAULT false,
+  news text,
   CONSTRAINT letter_kind CHECK (kind = ANY (ARRAY['offer'::text, 'reminder'::text, 'answer'::text, 'kept'::text])),
+  CONSTRAINT letter_news CHECK (news = ANY (ARRAY['pause-ended'::text, 'arrival-time'::text])),
   CONSTRAINT letter_offer_id_fkey FOREIGN KEY (offer_id) REFERENCES offer(offer_id),
   CONSTRAINT letter_pkey PRIMARY KEY (letter_id)
 );
@@ -430,6 +431,9 @@ CREATE TABLE offer (
   pause text,
   -- Its e-mail and deadline wait for intake's check, or for the end of a pause
   withheld boolean NOT NULL DEFAULT false,
+  -- The booked arrival time, while this partner may know it
+  arrives_at timestamp with time zone,
+  arrival_zone text,
   CONSTRAINT offer_case_ref_fkey FOREIGN KEY (case_ref) REFERENCES support_case(case_ref),
   CONSTRAINT offer_once UNIQUE (case_ref, partner_id),
   CONSTRAINT offer_partner_id_fkey FOREIGN KEY (partner_id) REFERENCES partner(partner_id),
@@ -439,6 +443,7 @@ CREATE TABLE offer (
   CONSTRAINT offer_state CHECK (state = ANY (ARRAY['open'::text, 'silent'::text, 'confirmed'::text, 'declined'::text, 'withdrawn'::text, 'released'::text])),
   CONSTRAINT offer_support_request_id_fkey FOREIGN KEY (support_request_id) REFERENCES support_request(support_request_id)
 );
+CREATE INDEX offer_booked ON offer USING btree (arrives_at) WHERE arrives_at IS NOT NULL;
 CREATE INDEX offer_due ON offer USING btree (due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX offer_of_request ON offer USING btree (support_request_id);
 CREATE INDEX offer_open ON offer USING btree (organisation, offered_at, offer_id) WHERE state = ANY (ARRAY['open'::text, 'silent'::text]);
@@ -684,6 +689,8 @@ CREATE TABLE support_case (
   checked_revision integer NOT NULL DEFAULT 0,
   -- No partner is newly asked until checked_revision reaches this
   revision_to_check integer NOT NULL DEFAULT 0,
+  -- Intake reports the return as approved and booked, with consent CN-02
+  arrival_shared boolean NOT NULL DEFAULT false,
   CONSTRAINT support_case_approval_phase CHECK (approval_phase = ANY (ARRAY['approved'::text, 'suspended'::text])),
   CONSTRAINT support_case_phase CHECK (phase = ANY (ARRAY['open'::text, 'approved'::text, 'suspended'::text, 'refused'::text, 'withdrawn'::text, 'departed'::text])),
   CONSTRAINT support_case_pkey PRIMARY KEY (case_ref)

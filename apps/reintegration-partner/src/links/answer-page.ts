@@ -7,7 +7,7 @@ import type { Note, PartnerView } from '../support/support-request/offer-view.js
 import { TEXTS } from './all-texts.js';
 import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
-import { changeLines, countryName, dayText, doubtText, filled, requestLines, serviceName, textsFor } from './wording.js';
+import { changeLines, countryName, dayText, doubtText, filled, requestLines, senderLines, serviceName, textsFor } from './wording.js';
 
 /** A page and the status it goes with. */
 export interface Page {
@@ -112,7 +112,8 @@ export function pausedPage(view: PartnerView, language: Language, isPromise: boo
     language,
     said.paused,
     html`<p>${isPromise ? said.pausedConfirmed : said.pausedAsked}</p>
-      ${definitions([[said.number, view.number]])} ${isPromise && journey.state !== null ? alarms(view, said) : undefined}
+      ${definitions([[said.number, view.number], ...senderLines(view, language)])}
+      ${isPromise && journey.state !== null ? alarms(view, said) : undefined}
       ${isPromise ? folded(said.gone, form('withdraw', said.send, reasons)) : folded(said.no, form('decline', said.send, [seen, ...reasons]))}`,
   );
 }
@@ -125,6 +126,7 @@ export function supersededPage(view: PartnerView, language: Language, mayWithdra
     language,
     view.number,
     html`<p>${said.superseded}</p>
+      ${callLink(view, said)}
       ${view.host === undefined ? [alarm('concern', said.worried), alarm('not-met', said.arrivals['not-met'])] : undefined}
       ${mayWithdraw ? folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', said.reasons))) : undefined}`,
   );
@@ -143,10 +145,16 @@ export function expiredPage(language: Language, isPromise: boolean): string {
 const alarm = (condition: string, button: string): Html =>
   form('arrived', button, html`<input type="hidden" name="condition" value="${condition}" />`);
 
+function callLink({ contactPhone = null }: PartnerView, said: Texts): Html | undefined {
+  if (contactPhone === null) return undefined;
+  return html`<p>${said.phone}: <a href="tel:${contactPhone.replaceAll(' ', '')}" dir="ltr">${contactPhone}</a></p>`;
+}
+
 function alarms(view: PartnerView, said: Texts): Html {
   if (!meets(view)) return alarm('concern', said.worried);
   return html`${ALARMING.map((condition) => alarm(condition, said.arrivals[condition]))}
-    <p>${said.safe}</p>`;
+    <p>${said.safe}</p>
+    ${callLink(view, said)}`;
 }
 
 const listed = (view: PartnerView, language: Language, journey?: Journey): Html => definitions(requestLines(view, language, journey));

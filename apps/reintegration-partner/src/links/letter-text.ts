@@ -1,20 +1,21 @@
 import { directionOf, html, mailed } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
+import type { LetterNews } from '../support/support-request/letter.queries.js';
 import type { LetterKind } from '../support/support-request/support-case.js';
 import { meets } from '../support/support-request/offer-view.js';
 import type { PartnerView } from '../support/support-request/offer-view.js';
 import type { Journey } from './journey.js';
-import { changedParts, countryName, dayText, doubtText, filled, textsFor } from './wording.js';
+import { changedParts, countryName, dayText, doubtText, filled, senderLines, textsFor, timeText } from './wording.js';
 
 /** First strong isolate … pop: a number or address stays in one piece whatever direction the sentence around it has. */
 const isolated = (text: string): string => `\u2068${text}\u2069`;
 
 /**
  * What a partner's contact reads in its mailbox: that it is asked, by when, and where the rest stands. A mail passes many hands, so
- * of the person it says the country only; the rest is behind the link.
+ * of the person it says only the country and a booked arrival time; the rest is behind the link.
  */
 export function letterText(
-  { kind, journey, endsPause = false }: { readonly kind: LetterKind; readonly journey: Journey; readonly endsPause?: boolean },
+  { kind, journey, news = null }: { readonly kind: LetterKind; readonly journey: Journey; readonly news?: LetterNews | null },
   view: PartnerView,
   language: Language,
   token: string,
@@ -34,13 +35,15 @@ export function letterText(
     ],
   }[kind];
   const changes = view.changes === null ? [] : [filled(said.changes.mailed, { parts: changedParts(view.changes, language) })];
+  const booked = view.bookedArrival == null ? null : timeText(view.bookedArrival, language);
+  const isAboutArrival = news === 'arrival-time' && journey.state !== 'left';
+  const arrival = isAboutArrival ? [booked === null ? said.unbooked : filled(said.booked, { when: booked })] : [];
   const first = view.paused
     ? [said.paused, kind === 'kept' ? said.pausedConfirmed : said.pausedAsked]
-    : [...(endsPause ? [said.resumed] : []), ...opening, ...changes];
+    : [...(news === 'pause-ended' ? [said.resumed] : []), ...opening, ...arrival, ...changes];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
-  const lines = [[said.number, view.number] as const].concat(
-    kind === 'kept' || view.paused ? [] : [[said.answerBy, dayText(view.answerBy, language)]],
-  );
+  const deadline = kind === 'kept' || view.paused ? [] : [[said.answerBy, dayText(view.answerBy, language)] as const];
+  const lines = [[said.number, view.number] as const, ...senderLines(view, language), ...deadline];
   const link = `{application}/api/answers/${token}`;
   const text = [
     ...first,

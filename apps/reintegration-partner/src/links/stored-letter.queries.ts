@@ -1,6 +1,7 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Alarming } from '../support/arrival/arrival-condition.js';
+import type { LetterNews } from '../support/support-request/letter.queries.js';
 import { GOES_ON, HELD } from '../support/support-request/support-case.js';
 import type { LetterKind } from '../support/support-request/support-case.js';
 import type { Journey } from './journey.js';
@@ -11,7 +12,7 @@ export interface LetterOnRecord {
   readonly caseRef: string;
   readonly authority: string;
   readonly kind: LetterKind;
-  readonly endsPause: boolean;
+  readonly news: LetterNews | null;
   readonly organisation: string;
   readonly address: string | null;
   readonly languages: readonly string[];
@@ -41,7 +42,7 @@ const IS_WANTED = `l.used_at IS NULL AND o.pause IS DISTINCT FROM 'hidden' AND C
 /** A revoked link expires at its `offered_at`. */
 export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<LetterOnRecord | undefined> {
   const rows = await tx.query<LetterOnRecord[]>(
-    `SELECT l.offer_id AS "offerId", l.kind, l.ends_pause AS "endsPause", o.organisation, p.contact_email AS address, p.languages,
+    `SELECT l.offer_id AS "offerId", l.kind, l.news, o.organisation, p.contact_email AS address, p.languages,
        o.case_ref AS "caseRef", (SELECT c.authority FROM support_case c WHERE c.case_ref = o.case_ref) AS authority,
        ${IS_WANTED} AND l.expires_at > $2 AND l.expires_at > l.offered_at AS open,
        ${IS_WANTED} AND l.expires_at <= $2 AND l.expires_at > l.offered_at AND p.contact_email IS NOT NULL AS "isRenewable",

@@ -13,6 +13,10 @@ export interface Texts {
   readonly resumed: string;
   readonly children: string;
   readonly unassessed: string;
+  readonly authority: string;
+  readonly phone: string;
+  readonly booked: string;
+  readonly unbooked: string;
   readonly reminder: string;
   readonly news: string;
   readonly promised: string;

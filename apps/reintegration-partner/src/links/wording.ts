@@ -44,7 +44,7 @@ export const dayText = (day: string, language: Language): string =>
 export const doubtText = (said: Texts, { state }: Journey): string =>
   state === 'left' ? `${said.neededNow} ${said.inDoubt}` : said.inDoubt;
 
-function hourText({ arrivesAt, timeZone }: Journey, language: Language): string | null {
+export function timeText({ arrivesAt, timeZone }: Pick<Journey, 'arrivesAt' | 'timeZone'>, language: Language): string | null {
   if (arrivesAt === null) return null;
   const zone = timeZone !== null && isTimeZone(timeZone) ? timeZone : 'UTC';
   const format = new Intl.DateTimeFormat(language, { dateStyle: 'long', timeStyle: 'short', hourCycle: 'h23', timeZone: zone });
@@ -93,18 +93,29 @@ type Field = 'place' | 'weeks' | 'person' | 'languages' | 'accessible' | 'exclud
 
 const withValues = (lines: readonly [string, string | null][]): Line[] => lines.filter((line): line is Line => line[1] !== null);
 
+/** Who asks, and the number to call. */
+export function senderLines({ authorityName = null, contactPhone = null }: PartnerView, language: Language): Line[] {
+  const said = TEXTS[language];
+  return withValues([
+    [said.authority, authorityName],
+    [said.phone, contactPhone],
+  ]);
+}
+
 /** A request as lines of label and value: exactly what `partnerView` tells at this moment (docs/concepts/support.md). */
 export function requestLines(view: PartnerView, language: Language, journey?: Journey): Line[] {
   const said = TEXTS[language];
   const { place, weeks, person, languages, accessible, excluded, funding } = fieldsOf(view, language);
   const { dependants = 0 } = view;
+  const arrival = journey === undefined ? null : meets(view) ? journey : (view.bookedArrival ?? null);
   const servicesThatAre = (unassessed: boolean): ServiceCode[] =>
     view.services.filter((service) => (service.unassessed === true) === unassessed).map(({ code }) => code);
   return withValues([
     [said.number, view.number],
+    ...senderLines(view, language),
     place,
-    ...(meets(view) || journey?.state === 'left' ? [] : [weeks]),
-    [said.arrivesAt, journey !== undefined && meets(view) ? hourText(journey, language) : null],
+    ...(arrival !== null || meets(view) || journey?.state === 'left' ? [] : [weeks]),
+    [said.arrivesAt, arrival === null ? null : timeText(arrival, language)],
     person,
     [said.dependants, dependants === 0 ? null : String(dependants)],
     [said.children, view.accompanyingChildren === 0 ? null : String(view.accompanyingChildren)],

@@ -26,8 +26,8 @@ export function partnerObstacles(partner: PartnerStanding, today: string, until:
   };
   const covers = (end: string | null): boolean => end !== null && end >= last;
   refuse(partner.status !== 'suspended', 'suspended');
-  refuse(partner.status !== 'invited', 'not-vetted');
-  refuse(covers(partner.vettingExpiresOn), 'vetting-expired');
+  refuse(partner.status !== 'invited' && partner.vettingExpiresOn !== null, 'not-vetted');
+  refuse(partner.vettingExpiresOn === null || covers(partner.vettingExpiresOn), 'vetting-expired');
   refuse(covers(partner.registrationExpiresOn), 'registration-expired');
   refuse(partner.codeOfConductOn !== null && partner.codeOfConductOn <= today, 'no-code-of-conduct');
   refuse(covers(partner.dataProtectionUntil), 'no-data-protection-agreement');

@@ -35,6 +35,7 @@ import { IntakeFactsService } from './support-request/intake-facts.service.js';
 import { MovedDatesService } from './support-request/moved-dates.service.js';
 import { NewAddressService } from './support-request/new-address.service.js';
 import { ReaffirmationService } from './support-request/reaffirmation.service.js';
+import { BookedArrivalService } from './arrival-time/booked-arrival.service.js';
 import { PauseService } from './pause/pause.service.js';
 import { SendingService } from './support-request/sending.service.js';
 import { SupportCaseService } from './support-request/support-case.service.js';
@@ -76,6 +77,7 @@ import { NoteService } from './thread/note.service.js';
     IntakeFactsService,
     SendingService,
     PauseService,
+    BookedArrivalService,
     MovedDatesService,
     CaseEffectsService,
     ReaffirmationService,

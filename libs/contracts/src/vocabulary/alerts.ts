@@ -427,6 +427,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'monitor',
   },
+  'AL-58': {
+    trigger: 'the arrival time of an approved return was booked or changed',
+    severity: 'info',
+    audience: ['partner-coordinator'],
+    acknowledgeWithin: null,
+    escalatesTo: null,
+  },
   'AL-61': {
     trigger: 'a journey names another receiver, whom the lead partner has not accepted',
     severity: 'warning',

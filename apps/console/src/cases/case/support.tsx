@@ -1,11 +1,12 @@
-import { Alert, List, Stack, Text, Title } from '@mantine/core';
+import { Alert, Stack, Title } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { Failed } from '../../shared/ui/loading.js';
+import { ServiceTable } from '../support/service-table.js';
 import { useHelpInDoubt } from './unconfirmed-support.js';
-import { BEFORE_DEPARTURE, helpStanding } from './planned-return.js';
+import { BEFORE_DEPARTURE } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
@@ -30,7 +31,7 @@ function Requested({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, support, state, facts } = planned;
   const isSpokenWith = Array.isArray(facts['languages']) && facts['languages'].length > 0;
   const { roles } = useMe();
-  const { t } = useTranslation(['case', 'terms']);
+  const { t } = useTranslation('case');
   const doubts = useHelpInDoubt(planned);
   if (support === null) return null;
   return (
@@ -39,21 +40,16 @@ function Requested({ planned }: { readonly planned: PlannedReturn }) {
         {t('support.title')}
       </Title>
       <Suspense>
-        {(isAuthority(roles) || roles.includes('monitor')) && <RequestStatus caseRef={caseRef} maySend={isAuthority(roles)} />}
+        {(isAuthority(roles) || roles.includes('monitor')) && (
+          <RequestStatus caseRef={caseRef} partners={support.partnersAsked} maySend={isAuthority(roles)} />
+        )}
       </Suspense>
-      <Text mb="xs">{t('support.asked', { count: support.partnersAsked })}</Text>
       {!isSpokenWith && support.uncovered.length > 0 && isAuthority(roles) && (
         <Alert color="yellow" mb="xs">
           {t('support.no-language', { where: t('facts.title') })}
         </Alert>
       )}
-      <List>
-        {support.required.map((code) => (
-          <List.Item key={code}>
-            {t(`terms:${code}`)}: {t(`support.${helpStanding(support, code, doubts)}`)}
-          </List.Item>
-        ))}
-      </List>
+      <ServiceTable support={support} doubts={doubts} hasLeft={!BEFORE_DEPARTURE.has(state)} />
       <Failed queries={[doubts.query]} />
       <Suspense>
         <Stack mt="md">

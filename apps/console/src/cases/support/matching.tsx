@@ -20,7 +20,8 @@ function useObstacles() {
   return (codes: readonly string[]): string => codes.map(sayOf).join(' ');
 }
 
-function Explained({ matching }: { readonly matching: Matching }) {
+/** @param open what an unanswered request means at present */
+function Explained({ matching, open }: { readonly matching: Matching; readonly open: 'open' | 'unsent' | 'paused' }) {
   const { t } = useTranslation(['support', 'terms']);
   const format = useFormat();
   const obstaclesOf = useObstacles();
@@ -33,7 +34,7 @@ function Explained({ matching }: { readonly matching: Matching }) {
         <List spacing="xs">
           {partners.map(({ placeId, name, gives, asked }) => (
             <List.Item key={placeId}>
-              <strong>{name}</strong>: {asked === null ? t('matching.could') : t(`asked.${asked.state}`)}{' '}
+              <strong>{name}</strong>: {asked === null ? t('matching.could') : t(`asked.${asked.state === 'open' ? open : asked.state}`)}{' '}
               <Text span size="sm" c="dimmed">
                 {named(asked?.services ?? gives)}
               </Text>
@@ -76,7 +77,8 @@ interface Props {
 export default function MatchingOf({ caseRef, isStuck }: Props) {
   const { t } = useTranslation('support');
   const [isOpen, setOpen] = useState(isStuck);
-  const { requestId } = useRequestOf(caseRef);
+  const { request, requestId } = useRequestOf(caseRef);
+  const open = request?.paused === true ? 'paused' : request?.provisional === true ? 'unsent' : 'open';
   const matching = api.useQuery(
     'get',
     '/api/support-requests/{id}/matching',
@@ -95,7 +97,7 @@ export default function MatchingOf({ caseRef, isStuck }: Props) {
       <Title order={3} id="matching" mb="xs">
         {t('matching.title')}
       </Title>
-      <Loaded query={matching}>{(found) => <Explained matching={found} />}</Loaded>
+      <Loaded query={matching}>{(found) => <Explained matching={found} open={open} />}</Loaded>
     </section>
   );
 }

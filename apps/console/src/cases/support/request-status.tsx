@@ -6,20 +6,31 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useRequestOf } from './request-of.js';
 
+interface Props {
+  readonly caseRef: string;
+  /** How many partners the request is for. */
+  readonly partners: number;
+  readonly maySend: boolean;
+}
+
 /** The request number, whether partners have been notified, and the officer's way to notify them now. */
-export default function RequestStatus({ caseRef, maySend }: { readonly caseRef: string; readonly maySend: boolean }) {
-  const { t } = useTranslation('support');
+export default function RequestStatus({ caseRef, partners, maySend }: Props) {
+  const { t } = useTranslation(['support', 'case']);
   const format = useFormat();
   const { request, refetch } = useRequestOf(caseRef);
   const send = api.useMutation('post', '/api/support-requests/{id}/send', { onSuccess: () => refetch() });
   if (request === undefined) return null;
-  const { supportRequestId: id, number, provisional, notifyAt = null } = request;
+  const { supportRequestId: id, number, provisional, paused, notifyAt = null } = request;
+  const status = paused ? 'paused' : provisional ? 'provisional' : 'sent';
   return (
     <Stack gap="xs" mb="sm">
       <Group gap="xs" role="status">
         <Text fw={600}>{t('request.number', { number })}</Text>
-        <StatusBadge tone={provisional ? 'neutral' : 'info'}>{t(provisional ? 'request.provisional' : 'request.sent')}</StatusBadge>
+        <StatusBadge tone={status === 'sent' ? 'info' : 'neutral'}>{t(`request.${status}`)}</StatusBadge>
       </Group>
+      <Text size="sm">
+        {paused ? t('request.paused-explained') : t(provisional ? 'request.suitable' : 'case:support.asked', { count: partners })}
+      </Text>
       {notifyAt !== null && (
         <Text size="sm">
           {t(provisional ? 'request.provisional-explained' : 'request.changes-waiting', { when: format.time(notifyAt) })}

@@ -6,6 +6,8 @@ import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { OWN_ZONE } from '../../shared/ui/time-zones.js';
 import { whenClocksShow } from '../../shared/ui/local-time.js';
+import { ContactPhone } from './contact-phone.js';
+import { Folded } from './folded.js';
 import { useLetters } from './offline-queue.js';
 import { useIsComplete, useTold } from './on-behalf.js';
 
@@ -19,6 +21,9 @@ const ANSWERS = [
   { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
 ] as const;
 type Answer = (typeof ANSWERS)[number];
+
+/** Shown at once. The other answers are one tap further. */
+const USUAL: readonly Answer['name'][] = ['safe', 'somebody-missing', 'not-met'];
 
 /** Of a child these answers say whether its guardian has it. */
 const OF_CHILD: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-guardian' | 'concern-no-guardian'>> = {
@@ -39,10 +44,11 @@ interface Props {
   readonly dependants: number;
   /** A child is received only once its guardian has it. */
   readonly isToGuardian: boolean;
+  readonly phone: string | null;
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, dependants, isToGuardian }: Props) {
+export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, dependants, isToGuardian, phone }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -85,6 +91,12 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
       {t(isUnconfirmed ? 'arrival.unconfirmed' : 'arrival.recorded')}
     </Alert>
   );
+  const buttons = (areUsual: boolean) =>
+    ANSWERS.filter(({ name }) => (isOffered[name] ?? true) && USUAL.includes(name) === areUsual).map((answer) => (
+      <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
+        {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
+      </Button>
+    ));
   // Whom nobody met may be there after all.
   if (expectedAt === null && !isCalledOff) return recorded;
   return (
@@ -119,15 +131,15 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
                 {t('arrival.earlier')}
               </Button>
             )}
-            {ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
-              <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
-                {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
-              </Button>
-            ))}
+            {buttons(true)}
+            <Folded title={t('arrival.other')} when>
+              {buttons(false)}
+            </Folded>
           </Stack>
         )}
         {kept?.refused !== undefined && <ProblemNotice error={kept.refused} isWrite />}
         {letters.failure !== null && <ProblemNotice error={letters.failure} isWrite />}
+        <ContactPhone phone={phone} />
       </Stack>
     </Paper>
   );

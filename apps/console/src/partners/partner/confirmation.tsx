@@ -57,10 +57,10 @@ function Stands({ request, givingUp, readAgain }: Props) {
   const ofOne = { path: { ...params.path, confirmationId: confirmation?.confirmationId ?? '' } };
   // What is over stands no more, and only a conflict of interest lets the partner go before another takes over.
   const isOver = confirmation?.state === 'staying';
-  const by = isOver ? null : (confirmation?.reaffirmBy ?? null);
+  const by = isOver || request.paused ? null : (confirmation?.reaffirmBy ?? null);
   return (
     <>
-      {confirmation?.state === 'awaiting-call-back' && told !== undefined && (
+      {confirmation?.state === 'awaiting-call-back' && told !== undefined && !request.paused && (
         <AsRead shown={request.plannedWeeks}>
           <Text size="sm">{t('behalf.call-back-explained')}</Text>
           <Button
@@ -78,7 +78,7 @@ function Stands({ request, givingUp, readAgain }: Props) {
           {t('request.answerBy')} {format.day(by)}
         </Text>
       )}
-      {(by !== null || doubt !== null) && (
+      {(by !== null || doubt !== null) && !request.paused && (
         <AsRead shown={request.plannedWeeks}>
           <Button
             size="md"
@@ -109,7 +109,7 @@ function Stands({ request, givingUp, readAgain }: Props) {
 /** What was promised, by whom it is kept, and on what it depends. */
 export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly mayAnswer: boolean }) {
   const { t } = useTranslation(['partner', 'terms']);
-  const { confirmation } = props.request;
+  const { confirmation, paused } = props.request;
   if (confirmation === undefined) return null;
   const { services, caseworker, alternate, conditions, doubt } = confirmation;
   const named = [
@@ -120,9 +120,9 @@ export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly may
   return (
     <Stack>
       {confirmation.state === 'staying' && <Alert color="orange">{t('keep.staying')}</Alert>}
-      {confirmation.state === 'moved' && <Alert color="orange">{t('keep.moved')}</Alert>}
+      {confirmation.state === 'moved' && !paused && <Alert color="orange">{t('keep.moved')}</Alert>}
       {confirmation.state === 'awaiting-call-back' && <Alert color="orange">{t('behalf.awaited')}</Alert>}
-      {doubt !== null && (
+      {doubt !== null && !paused && (
         <Alert color="orange" title={doubt.services.map((code) => t(`terms:${code}`)).join(comma())}>
           {t('keep.in-doubt')}
         </Alert>

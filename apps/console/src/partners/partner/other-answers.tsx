@@ -23,7 +23,9 @@ interface Props {
 export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const { t } = useTranslation(['answer', 'terms']);
   const onBehalf = useOnBehalf(request.partnerId);
-  const [kind, setKind] = useState(request.host === undefined ? '' : 'decline');
+  const canOnlyDecline = request.host !== undefined || request.paused;
+  const [chosen, setKind] = useState('');
+  const kind = canOnlyDecline ? 'decline' : chosen;
   const params = { path: { id: request.supportRequestId } };
   const decline = api.useMutation('post', '/api/support-requests/{id}/decline', {
     ...givingUp,
@@ -36,7 +38,7 @@ export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const error = decline.error ?? ask.error;
   return (
     <Stack>
-      {request.host === undefined && (
+      {!canOnlyDecline && (
         <Radio.Group label={t('other.which')} value={kind} onChange={setKind}>
           <Stack gap="xs" mt="xs">
             {KINDS.filter((each) => each !== 'dates' || request.plannedWeeks !== null).map((each) => (

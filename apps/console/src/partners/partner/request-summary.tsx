@@ -63,23 +63,29 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const fields = useFields()(request);
-  const { services, plannedDates, dependants, treatmentNeeds = [] } = request;
+  const { services, plannedDates, dependants, accompanyingChildren = 0, treatmentNeeds = [] } = request;
+  const codesThatAre = (unassessed: boolean) =>
+    services.filter((each) => (each.unassessed === true) === unassessed).map(({ code }) => code);
   return (
     <Stack component="dl" gap="sm" m={0}>
+      <Line name={t('request.authority')}>{request.authorityName ?? null}</Line>
       <Line name={t('request.place')}>{fields.place}</Line>
       <Line name={t(request.host === undefined ? 'request.weeks' : 'request.days')}>
         {plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}
       </Line>
       <Line name={t('request.person')}>{fields.person}</Line>
       {dependants !== undefined && <Line name={t('request.dependants')}>{format.number(dependants)}</Line>}
+      {accompanyingChildren > 0 && <Line name={t('request.children')}>{format.number(accompanyingChildren)}</Line>}
       <Line name={t('request.languages')}>{fields.languages}</Line>
-      <Services name={t('request.services')} codes={services.map(({ code }) => code)} />
+      <Services name={t('request.services')} codes={codesThatAre(false)} />
+      <Services name={t('request.unassessed')} codes={codesThatAre(true)} />
       {treatmentNeeds.length > 0 && (
         <Line name={t('request.treatment')}>{treatmentNeeds.map((code) => t(`terms:${code}`)).join(' · ')}</Line>
       )}
       <Line name={t('request.accessible')}>{fields.accessible}</Line>
       <Line name={t('request.excluded')}>{fields.excluded}</Line>
-      <Line name={t('request.funding')}>{request.host === undefined ? fields.funding : null}</Line>
+      <Line name={t('request.funding')}>{request.host === undefined && !(request.paused && request.funding === null) ? fields.funding : null}</Line>
+      <Line name={t('request.phone')}>{request.contactPhone == null ? null : <bdi dir="ltr">{request.contactPhone}</bdi>}</Line>
     </Stack>
   );
 }

@@ -12,7 +12,9 @@ import { Answer } from './answer.js';
 import { Arrival } from './arrival.js';
 import { RequestChanges, RequestSummary } from './request-summary.js';
 import { Concern } from './concern.js';
+import { Folded } from './folded.js';
 import { OnBehalf } from './on-behalf.js';
+import { OtherAnswers } from './other-answers.js';
 import { Page } from '../../shared/ui/page.js';
 import { ConfirmedSupport } from './confirmation.js';
 import type { SupportRequest } from './support-request.js';
@@ -35,6 +37,26 @@ const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =
 /** Whatever the authority has recorded. */
 const mayHaveLeft = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
   hasLeft === true || (plannedDates?.earliest ?? '9999') <= new Date().toISOString().slice(0, 10);
+
+const isAwaited = ({ scheduledArrivalAt }: SupportRequest): boolean => typeof scheduledArrivalAt === 'string';
+
+/** A pause, which looks the same for every cause, or the booked arrival. */
+function News({ request: { paused, state, bookedArrival } }: { readonly request: SupportRequest }) {
+  const { t } = useTranslation(['partner', 'answer']);
+  const format = useFormat();
+  if (paused)
+    return (
+      <Alert color="blue" role="note" title={t('answer:paused')}>
+        {t(state === 'confirmed' ? 'answer:paused.confirmed' : 'answer:paused.asked')}
+      </Alert>
+    );
+  if (bookedArrival == null) return null;
+  return (
+    <Alert color="blue" role="note">
+      {t('booked', { when: format.zoned(bookedArrival.arrivesAt, bookedArrival.timeZone) })}
+    </Alert>
+  );
+}
 
 /** Questions and proposals in the same thread, with what the authority answered. */
 function Thread({ notes }: Pick<SupportRequest, 'notes'>) {
@@ -98,6 +120,7 @@ export function Screen() {
           {(request) => (
             <OnBehalf key={request.partnerId} partnerId={request.partnerId}>
               {isOfReturn(request) && <Text fw={600}>{t('case', { reference: caseNumberOf(request.caseRef) })}</Text>}
+              <News request={request} />
               {isOfReturn(request) && (
                 <Arrival
                   caseRef={request.caseRef}
@@ -107,6 +130,7 @@ export function Screen() {
                   isCalledOff={request.arrivalCalledOff === true}
                   dependants={request.dependants ?? 0}
                   isToGuardian={request.toGuardian === true}
+                  phone={request.contactPhone ?? null}
                 />
               )}
               {isOfReturn(request) && (
@@ -128,25 +152,40 @@ export function Screen() {
                   <HostContact assistanceId={request.caseRef} />
                 </Suspense>
               )}
-              {request.provisional && (
+              {request.provisional && !request.paused && (
                 <Alert color="blue" role="note" title={t('provisional')}>
                   {t('answer:provisional')}
                 </Alert>
               )}
               <RequestChanges request={request} />
-              <ConfirmedSupport
-                request={request}
-                mayAnswer={mayAnswer}
-                givingUp={givingUp}
-                readAgain={async () => (await found.refetch()).data ?? request}
-              />
-              <Paper withBorder p="md">
-                <RequestSummary request={request} />
-              </Paper>
-              {request.state !== 'confirmed' && mayAnswer && (
+              <Folded
+                title={t('request.details')}
+                when={isAwaited(request) && request.confirmation?.state === 'standing' && request.confirmation.doubt === null}
+              >
+                <ConfirmedSupport
+                  request={request}
+                  mayAnswer={mayAnswer}
+                  givingUp={givingUp}
+                  readAgain={async () => (await found.refetch()).data ?? request}
+                />
+                <Paper withBorder p="md">
+                  <RequestSummary request={request} />
+                </Paper>
+              </Folded>
+              {request.state !== 'confirmed' && mayAnswer && request.paused && (
+                <Folded title={t('answer:other.decline')} when>
+                  <OtherAnswers
+                    request={request}
+                    givingUp={givingUp}
+                    onSent={() => void found.refetch()}
+                    readAgain={() => void found.refetch()}
+                  />
+                </Folded>
+              )}
+              {request.state !== 'confirmed' && mayAnswer && !request.paused && (
                 <Answer request={request} givingUp={givingUp} onDone={() => void found.refetch()} />
               )}
-              {request.state !== 'confirmed' && !mayAnswer && <Text>{t('request.coordinator')}</Text>}
+              {request.state !== 'confirmed' && !mayAnswer && !request.paused && <Text>{t('request.coordinator')}</Text>}
               <Thread notes={request.notes} />
               {isOfReturn(request) && isPartner && isBeforeDeparture(request) && (
                 <Suspense>
@@ -154,9 +193,11 @@ export function Screen() {
                 </Suspense>
               )}
               {isOfReturn(request) && isPartner && (
-                <Suspense>
-                  <CaseNotes caseRef={request.caseRef} dangerHref={mayHaveLeft(request) ? '#concern' : '#stop'} />
-                </Suspense>
+                <Folded title={t('request.notes')} when={isAwaited(request)}>
+                  <Suspense>
+                    <CaseNotes caseRef={request.caseRef} dangerHref={mayHaveLeft(request) ? '#concern' : '#stop'} />
+                  </Suspense>
+                </Folded>
               )}
             </OnBehalf>
           )}

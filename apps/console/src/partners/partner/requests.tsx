@@ -64,8 +64,10 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
       }
       status={
         <>
-          {isUnsent || (request.provisional && state !== 'confirmed') ? (
-            <StatusBadge tone={isUnsent ? 'waiting' : 'neutral'}>{t(isUnsent ? 'letters.unsent' : 'provisional')}</StatusBadge>
+          {isUnsent || request.paused || (request.provisional && state !== 'confirmed') ? (
+            <StatusBadge tone={isUnsent ? 'waiting' : 'neutral'}>
+              {t(isUnsent ? 'letters.unsent' : request.paused ? 'paused' : 'provisional')}
+            </StatusBadge>
           ) : due === null ? (
             <StatusBadge tone={unsettled === undefined ? 'success' : 'waiting'}>{t(unsettled ?? 'promised')}</StatusBadge>
           ) : (
@@ -82,17 +84,26 @@ function Row({ request, isUnsent = false }: { readonly request: SupportRequest; 
   );
 }
 
-/** Who is on the way, the next one first: each leads to where their arrival is confirmed. */
+/** Who is on the way or booked to arrive, the next one first. */
 function Arriving() {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const arriving = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: { arriving: true } } }, BY_CURSOR);
+  const booked = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: { booked: true } } }, BY_CURSOR);
   useAllPages(arriving);
+  useAllPages(booked);
   const addressOf = useAddressOfRequest();
-  const expected = (arriving.data?.pages ?? [])
-    .flatMap(({ items }) => items)
-    .flatMap(({ scheduledArrivalAt: at, ...request }) => (typeof at === 'string' ? [{ ...request, at }] : []));
-  const unread = arriving.error !== null && <ProblemNotice error={arriving.error} retry={() => void arriving.refetch()} />;
+  const listed = [arriving, booked].flatMap(({ data }) => data?.pages ?? []).flatMap(({ items }) => items);
+  // Right after a departure, the two lists may both hold the request.
+  const expected = listed
+    .filter((request, index) => listed.findIndex((each) => keyOf(each) === keyOf(request)) === index)
+    .flatMap((request) => {
+      const at = request.scheduledArrivalAt ?? request.bookedArrival?.arrivesAt;
+      return at === undefined ? [] : [{ ...request, at }];
+    })
+    .sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
+  const failed = [arriving, booked].find(({ error }) => error !== null);
+  const unread = failed !== undefined && <ProblemNotice error={failed.error} retry={() => void failed.refetch()} />;
   if (expected.length === 0) return unread;
   return (
     <section aria-labelledby="arriving">
@@ -100,11 +111,14 @@ function Arriving() {
         {t('arriving', { count: expected.length })}
       </Title>
       <WorkList>
-        {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
+        {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, bookedArrival, hasLeft, ageBand, country }) => (
           <WorkRow
             key={keyOf({ supportRequestId, partnerId })}
             href={addressOf(supportRequestId, partnerId)}
-            title={format.zoned(at, arrivalHour?.timeZone)}
+            title={format.zoned(at, bookedArrival?.timeZone ?? arrivalHour?.timeZone)}
+            status={
+              <StatusBadge tone={hasLeft === true ? 'action' : 'info'}>{t(hasLeft === true ? 'on-the-way' : 'not-left')}</StatusBadge>
+            }
             details={
               <>
                 {country !== null && `${format.country(country)} · `}

@@ -226,7 +226,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-61" | "AL-64" | "AL-65")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -17923,6 +17923,7 @@ export interface paths {
                     cursor?: string;
                     open?: boolean;
                     arriving?: boolean;
+                    booked?: boolean;
                     provisional?: boolean;
                     current?: boolean;
                     caseRef?: string;
@@ -19766,7 +19767,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-61" | "AL-64" | "AL-65";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -20115,6 +20116,11 @@ export interface components {
             evidence?: string;
             /** @enum {string} */
             evidenceState?: "holds" | "stated" | "adverse" | "missing";
+        };
+        BookedArrivalDto: {
+            /** Format: date-time */
+            arrivesAt: string;
+            timeZone: string | null;
         };
         BookedReceiversView: {
             /** Format: uuid */
@@ -20515,6 +20521,10 @@ export interface components {
             validUntil: string;
             /** Format: date-time */
             reaffirmBy: string | null;
+        };
+        ConfirmedByDto: {
+            partnerName: string;
+            services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
         };
         ConflictDeclarationDto: {
             conflicts: ("linked-to-traffickers" | "police-border-or-removal-service" | "paid-per-removal" | "employer-creditor-landlord" | "misconduct-inquiry")[];
@@ -21744,6 +21754,17 @@ export interface components {
             /** @enum {string} */
             state: "planned" | "overdue" | "not-reached";
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            country: string | null;
+            person: components["schemas"]["FollowedPersonDto"] | null;
+            /** Format: date-time */
+            arrivedAt: string | null;
+            caseworker: string | null;
+        };
+        FollowedPersonDto: {
+            /** @enum {string} */
+            ageBand: "adult" | "child" | "unknown";
+            region: string | null;
+            dependants: number;
         };
         ForeignReferralView: {
             peer: string;
@@ -22993,6 +23014,9 @@ export interface components {
             hasLeft?: boolean;
             arrivalCalledOff?: boolean;
             arrivalHour?: components["schemas"]["ArrivalHourView"] | null;
+            bookedArrival?: components["schemas"]["BookedArrivalDto"] | null;
+            authorityName?: string | null;
+            contactPhone?: string | null;
             dependants?: number;
             toGuardian?: boolean;
             treatmentNeeds?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
@@ -25719,7 +25743,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-61" | "AL-64" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-61" | "AL-64" | "AL-65" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info
@@ -25763,6 +25787,7 @@ export interface components {
             items: components["schemas"]["OfferedRequestDto"][];
             nextCursor?: string;
             servicesInDoubt?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            confirmedBy?: components["schemas"]["ConfirmedByDto"][];
         };
         SupportStandingQuestion: Record<string, never>;
         SuspensionAnswer: {

@@ -121,6 +121,8 @@ interface Row {
   corrects_danger: boolean;
   support_paused: boolean;
   support_checked_revision: number;
+  arrival_shared: boolean;
+  is_booked_with_consent: boolean;
 }
 
 /** To the microsecond first: a float may fall short of its millisecond, and the others are asked about that of the revision. */
@@ -275,7 +277,7 @@ function standingOf(row: Row): CaseSnapshot {
       announcedState: row.announced_state,
       attention: listOf(row.attention),
       nextChangeAt: row.next_change_at === null ? null : instant(row.next_change_at),
-      support: { isPaused: row.support_paused, revision: row.support_checked_revision },
+      support: { isPaused: row.support_paused, sharesArrival: row.arrival_shared, revision: row.support_checked_revision },
     },
     current: currentOf(row),
     additiveSince: row.additive_since,
@@ -283,6 +285,7 @@ function standingOf(row: Row): CaseSnapshot {
     ...supportOf(row),
     ...actsOf(acts),
     ...(row.corrects_danger ? { correctsDanger: true } : {}),
+    ...(row.is_booked_with_consent ? { isBookedWithConsent: true } : {}),
     needsSignatureForEvidence: row.has_unverified,
     admissionDisproved: acts.admissionDisproved,
     lookFailed: acts.lookFailed,

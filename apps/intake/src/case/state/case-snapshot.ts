@@ -203,6 +203,13 @@ export interface Asked {
   readonly until: Date | null;
 }
 
+/** What partners may hear of a return, and for which revision that was established. */
+export interface SupportCheck {
+  readonly isPaused: boolean;
+  readonly sharesArrival: boolean;
+  readonly revision: number;
+}
+
 /** Everything on record that the state of a return follows from: what is loaded under its lock and judged by pure functions. */
 export interface CaseSnapshot {
   readonly returnId: string;
@@ -220,7 +227,7 @@ export interface CaseSnapshot {
     readonly attention: readonly string[];
     readonly nextChangeAt: Date | null;
     /** What was last announced about the support request. */
-    readonly support: { readonly isPaused: boolean; readonly revision: number };
+    readonly support: SupportCheck;
   };
   /** null only for a draft. */
   readonly current: CurrentRevision | null;
@@ -250,6 +257,8 @@ export interface CaseSnapshot {
   readonly needsSignatureForEvidence: boolean;
   /** Since the previous review, a stated danger was marked as entered in error. */
   readonly correctsDanger?: true;
+  /** A journey was booked, and the person consents to sharing its details with the partner (CN-02). */
+  readonly isBookedWithConsent?: true;
   readonly lifts: readonly Lift[];
   readonly objections: readonly Objection[];
   /** One for each stop without an end, and orders that suspend the authority or the destination. */
@@ -297,7 +306,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
       announcedState: null,
       attention: [],
       nextChangeAt: null,
-      support: { isPaused: false, revision: 0 },
+      support: { isPaused: false, sharesArrival: false, revision: 0 },
     },
     additiveSince: submitted ? 1 : 0,
     review: null,

@@ -13,9 +13,9 @@ const STORE = `
   UPDATE planned_return p
      SET state = d.state, state_reasons = coalesce(string_to_array(d.reasons, ','), '{}'), state_as_of = $8, state_since = to_timestamp(d.since / 1000), next_change_at = to_timestamp(d.next_change_at / 1000), due_at = to_timestamp(d.due_at / 1000), turn_of = d.turn_of, turn_about = d.turn_about,
          announced_state = nullif(d.state, 'draft'), attention = coalesce(string_to_array(d.attention, ','), '{}'), event_version = d.event_version,
-         support_paused = d.support_paused = 1, support_checked_revision = d.support_checked_revision
-    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}, ${listOfType(5, 'float8')}, ${listOfType(6, 'text')}, ${listOfType(7, 'int')}, ${listOfType(9, 'float8')}, ${listOfType(10, 'text')}, ${listOfType(11, 'text')}, ${listOfType(12, 'int')}, ${listOfType(13, 'int')})
-      AS d (return_id, state, reasons, since, next_change_at, attention, event_version, due_at, turn_of, turn_about, support_paused, support_checked_revision)
+         support_paused = d.support_paused = 1, support_checked_revision = d.support_checked_revision, arrival_shared = d.arrival_shared = 1
+    FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}, ${listOfType(5, 'float8')}, ${listOfType(6, 'text')}, ${listOfType(7, 'int')}, ${listOfType(9, 'float8')}, ${listOfType(10, 'text')}, ${listOfType(11, 'text')}, ${listOfType(12, 'int')}, ${listOfType(13, 'int')}, ${listOfType(14, 'int')})
+      AS d (return_id, state, reasons, since, next_change_at, attention, event_version, due_at, turn_of, turn_about, support_paused, support_checked_revision, arrival_shared)
    WHERE p.return_id = d.return_id`;
 
 /** The same safeguards may stand open for other reasons, which others have to answer; and a case may weigh more, so that others sign and it is listed earlier. */
@@ -62,6 +62,7 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
     listParameter(changed.map(({ turnAbout }) => turnAbout)),
     listParameter(changed.map(({ support }) => Number(support.isPaused))),
     listParameter(changed.map(({ support }) => support.revision)),
+    listParameter(changed.map(({ support }) => Number(support.sharesArrival))),
   ]);
 }
 

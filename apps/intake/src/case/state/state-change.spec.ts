@@ -19,7 +19,7 @@ test('whoever has a case open hears of an act, and of other reasons, that leave 
     reasons,
     nextChangeAt,
     attention,
-    support: { isPaused: false, revision: ready.revision },
+    support: { isPaused: false, sharesArrival: false, revision: ready.revision },
   };
   const told = { ...ready, eventVersion: 4, stored };
   expect(stateChange(told, derived, NOW)).toMatchObject({ messages: [], unchanged: true });

@@ -18,10 +18,9 @@ import type { MessageClass, ReturnState } from '@safeguard/contracts';
 import { isBeforeDeparture, leftWithoutSupport } from './alert-conditions.js';
 import type { Attention } from './alert-conditions.js';
 import { alertOf, hasNewCause } from './alert-keys.js';
-import type { CaseSnapshot } from './case-snapshot.js';
+import type { CaseSnapshot, SupportCheck } from './case-snapshot.js';
 import type { DerivedState } from './return-state.js';
 import { checkSupport } from './support-pause.js';
-import type { SupportCheck } from './support-pause.js';
 import { whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
 
@@ -153,8 +152,8 @@ function courseChange({ stored: { announcedState: from }, departure }: CaseSnaps
   return to === 'refused' ? ReturnRefused : to === 'withdrawn' ? ReturnClosed : null;
 }
 
-const isNews = ({ isPaused, revision }: SupportCheck, { stored: { support }, current }: CaseSnapshot): boolean =>
-  current !== null && (isPaused !== support.isPaused || revision !== support.revision);
+const isNews = ({ isPaused, sharesArrival, revision }: SupportCheck, { stored: { support }, current }: CaseSnapshot): boolean =>
+  current !== null && (isPaused !== support.isPaused || sharesArrival !== support.sharesArrival || revision !== support.revision);
 
 const same = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((value, index) => value === b[index]);
@@ -179,10 +178,11 @@ export function stateChange(standing: CaseSnapshot, derived: DerivedState, at: D
   const about = (): AboutReturnFields => said((eventVersion += 1));
   const messages = (announcements ?? []).filter(({ returnId }) => returnId === standing.returnId).map(({ build }) => build(about()));
   const codes = reasons.filter((reason) => /^[A-Za-z0-9-]{1,40}$/.test(reason)).slice(0, 100);
-  const checked = checkSupport(standing, derived.clearance);
+  const checked = checkSupport(standing, derived);
   const support = checked ?? stored.support;
   // A departure ends the pause by its own message.
-  const pause = checked === null || standing.departure !== null ? null : { supportPaused: checked.isPaused };
+  const pause =
+    checked === null || standing.departure !== null ? null : { supportPaused: checked.isPaused, arrivalShared: checked.sharesArrival };
   const isNewState = state !== stored.announcedState && state !== 'draft';
   if (isNewState) {
     const change = { from: stored.announcedState, to: state, reasons: codes, ...pause };

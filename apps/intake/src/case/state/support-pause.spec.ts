@@ -1,12 +1,11 @@
 import { ReturnStatusChanged, ReturnSupportChecked } from '@safeguard/contracts';
-import { NOW, readyCase } from '../../../test/standing.js';
-import { clearance } from '../clearance/clearance.js';
+import { approvedCase, NOW, readyCase } from '../../../test/standing.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';
 import { checkSupport } from './support-pause.js';
 
-const isPaused = (snapshot: CaseSnapshot) => checkSupport(snapshot, clearance(snapshot, NOW))?.isPaused;
+const isPaused = (snapshot: CaseSnapshot) => checkSupport(snapshot, deriveState(snapshot, NOW))?.isPaused;
 function withOpen(code: string, standing: string, barGrounds: string[] = []): CaseSnapshot {
   const { review, current } = readyCase();
   const open = [{ code, effect: code === 'SG-14' ? 'blocks' : 'absolute-bar', standing }];
@@ -40,9 +39,16 @@ test('holds pause without waiting for the review, except doubted partner evidenc
   expect(isPaused({ ...withOpen('SG-01', 'adverse'), halts: ['stop'], departure })).toBe(false);
 });
 
+test('the arrival time is shared only after approval and with consent', () => {
+  const shares = (snapshot: CaseSnapshot) => checkSupport(snapshot, deriveState(snapshot, NOW))?.sharesArrival;
+  const booked = { isBookedWithConsent: true } as const;
+  const cases = [approvedCase(booked), approvedCase(), readyCase(booked), approvedCase({ ...booked, halts: ['stop'] })];
+  expect(cases.map(shares)).toEqual([true, false, false, false]);
+});
+
 test('a pause is announced once, also if the state stays the same, and outlasts the wait for a new review', () => {
   const change = (snapshot: CaseSnapshot, isPaused: boolean, announcedState = deriveState(snapshot, NOW).state) => {
-    const stored = { ...snapshot.stored, announcedState, support: { isPaused, revision: snapshot.revision } };
+    const stored = { ...snapshot.stored, announcedState, support: { isPaused, sharesArrival: false, revision: snapshot.revision } };
     return stateChange({ ...snapshot, stored }, deriveState(snapshot, NOW), NOW);
   };
   const checks = ({ messages }: { messages: readonly object[] }) => messages.filter((each) => each instanceof ReturnSupportChecked);

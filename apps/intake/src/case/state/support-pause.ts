@@ -1,13 +1,7 @@
-import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
-import type { CaseSnapshot } from './case-snapshot.js';
+import type { CaseSnapshot, SupportCheck } from './case-snapshot.js';
+import type { DerivedState } from './return-state.js';
 import { statedBars } from './stated-concerns.js';
-
-/** Whether the support request is paused, and for which revision that was established. */
-export interface SupportCheck {
-  readonly isPaused: boolean;
-  readonly revision: number;
-}
 
 /** A partner's answer can resolve these: treatment within reach, and care for a child. */
 const RESOLVED_BY_PARTNERS: readonly string[] = ['SG-28', 'SG-32'];
@@ -19,12 +13,14 @@ const barPauses = ({ code, standing }: OpenSafeguard): boolean =>
 /** A moratorium that the country profile states. Those ordered in intake are holds. */
 const isMoratorium = ({ code, standing }: OpenSafeguard): boolean => code === 'SG-14' && standing !== 'unanswered';
 
-/** Whether the destination must hear nothing of this return (docs/concepts/support.md#pause). Null: only the awaited review can tell. */
-export function checkSupport(snapshot: CaseSnapshot, clearance: Clearance): SupportCheck | null {
+/** What the destination may hear of this return (docs/concepts/support.md#pause). Null: only the awaited review can tell. */
+export function checkSupport(snapshot: CaseSnapshot, { clearance, approval }: DerivedState): SupportCheck | null {
   const { departure, halts, review, revision } = snapshot;
-  if (departure !== null) return { isPaused: false, revision };
+  if (departure !== null) return { isPaused: false, sharesArrival: false, revision };
   // Doubted partner evidence is replaced by another partner, who must be asked.
-  if (halts.some((halt) => halt !== 'papers-in-doubt')) return { isPaused: true, revision };
+  if (halts.some((halt) => halt !== 'papers-in-doubt')) return { isPaused: true, sharesArrival: false, revision };
   if (review === null) return null;
-  return { isPaused: statedBars(snapshot, clearance).some(barPauses) || clearance.open.some(isMoratorium), revision };
+  const isPaused = statedBars(snapshot, clearance).some(barPauses) || clearance.open.some(isMoratorium);
+  const isApproved = approval.is === 'stands' || approval.is === 'waits-to-be-carried';
+  return { isPaused, sharesArrival: isApproved && !isPaused && snapshot.isBookedWithConsent === true, revision };
 }

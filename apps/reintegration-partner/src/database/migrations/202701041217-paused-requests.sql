@@ -14,4 +14,4 @@ ALTER TABLE offer
 COMMENT ON COLUMN offer.pause IS 'shown: its partner reads that it is paused. hidden: its partner was never asked, and cannot see it';
 COMMENT ON COLUMN offer.withheld IS 'Its e-mail and deadline wait for intake''s check, or for the end of a pause';
 
-ALTER TABLE letter ADD COLUMN ends_pause boolean NOT NULL DEFAULT false;
+ALTER TABLE letter ADD COLUMN news text CONSTRAINT letter_news CHECK (news IN ('pause-ended', 'arrival-time'));

@@ -82,7 +82,6 @@ test('a destination that has nobody: who is wanted is said, a candidate is invit
   const { partnerId, obstacles } = candidate.body as { partnerId: string; obstacles: string[] };
   expect(obstacles).toEqual([
     'not-vetted',
-    'vetting-expired',
     'registration-expired',
     'no-code-of-conduct',
     'no-data-protection-agreement',

@@ -14,6 +14,11 @@ export const es: Texts = {
   resumed: 'La pausa ha terminado y la solicitud se reanuda.',
   children: 'Menores acompañantes',
   unassessed: 'Posiblemente necesarios (aún sin evaluar)',
+  authority: 'Autoridad solicitante',
+  phone: 'Teléfono de contacto',
+  booked:
+    'La llegada está reservada para el {when}. Esta hora sustituye a cualquier otra anterior. Nunca enviamos el nombre ni el vuelo por correo electrónico.',
+  unbooked: 'La hora de llegada que le enviamos ya no es válida. Volveremos a escribirle cuando haya una nueva.',
   reminder: 'Todavía no tenemos su respuesta.',
   news: 'La autoridad le ha respondido.',
   promised: 'Ha confirmado el apoyo a una persona que retorna a este país: {country}.',

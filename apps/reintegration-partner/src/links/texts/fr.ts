@@ -14,6 +14,11 @@ export const fr: Texts = {
   resumed: 'La pause est terminée et la demande reprend.',
   children: 'Enfants accompagnants',
   unassessed: 'Peut-être nécessaires (pas encore évalués)',
+  authority: 'Autorité demandeuse',
+  phone: 'Numéro à appeler',
+  booked:
+    'L’arrivée est réservée pour le {when}. Cet horaire remplace tout horaire antérieur. Nous n’envoyons jamais le nom ni le vol par e-mail.',
+  unbooked: 'L’heure d’arrivée que nous vous avons envoyée n’est plus valable. Nous vous écrirons dès qu’il y en aura une nouvelle.',
   reminder: 'Nous n’avons pas encore reçu votre réponse.',
   news: 'L’autorité vous a répondu.',
   promised: 'Vous avez confirmé votre soutien à une personne qui retourne dans ce pays : {country}.',

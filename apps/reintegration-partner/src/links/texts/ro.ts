@@ -14,6 +14,11 @@ export const ro: Texts = {
   resumed: 'Așteptarea s-a încheiat, iar cererea se reia.',
   children: 'Copii însoțitori',
   unassessed: 'Posibil necesare (încă neevaluate)',
+  authority: 'Autoritatea solicitantă',
+  phone: 'Număr de apelat',
+  booked:
+    'Sosirea este rezervată pentru {when}. Această oră înlocuiește orice oră anterioară. Nu trimitem niciodată numele sau zborul prin e-mail.',
+  unbooked: 'Ora de sosire pe care v-am trimis-o nu mai este valabilă. Vă vom scrie din nou când va exista una nouă.',
   reminder: 'Încă nu am primit răspunsul dumneavoastră.',
   news: 'Autoritatea v-a răspuns.',
   promised: 'Ați confirmat sprijinul pentru o persoană care se întoarce în această țară: {country}.',

@@ -14,6 +14,11 @@ export const sq: Texts = {
   resumed: 'Pritja ka përfunduar dhe kërkesa rifillon.',
   children: 'Fëmijë shoqërues',
   unassessed: 'Mund të nevojiten (ende të pavlerësuara)',
+  authority: 'Autoriteti kërkues',
+  phone: 'Numri i kontaktit',
+  booked:
+    'Mbërritja është rezervuar për {when}. Kjo orë zëvendëson çdo orë të mëparshme. Emrin dhe fluturimin nuk i dërgojmë kurrë me email.',
+  unbooked: 'Ora e mbërritjes që ju dërguam nuk vlen më. Do t’ju shkruajmë përsëri kur të ketë një orë të re.',
   reminder: 'Ende nuk kemi marrë përgjigjen tuaj.',
   news: 'Autoriteti ju është përgjigjur.',
   promised: 'Keni konfirmuar mbështetjen për një person që kthehet në këtë vend: {country}.',

@@ -14,6 +14,11 @@ export const tr: Texts = {
   resumed: 'Bekleme sona erdi, talep devam ediyor.',
   children: 'Eşlik eden çocuklar',
   unassessed: 'Gerekebilir (henüz değerlendirilmedi)',
+  authority: 'Talep eden makam',
+  phone: 'Aranacak numara',
+  booked:
+    'Rezervasyona göre varış zamanı: {when}. Bu, daha önce bildirilen zamanların yerine geçer. Adı veya uçuşu hiçbir zaman e-postayla göndermeyiz.',
+  unbooked: 'Size bildirdiğimiz varış zamanı artık geçerli değil. Yenisi belli olduğunda tekrar yazacağız.',
   reminder: 'Henüz yanıtınızı almadık.',
   news: 'Yetkili makam size yanıt verdi.',
   promised: 'Şu ülkeye dönecek bir kişi için desteği onayladınız: {country}.',

@@ -41,6 +41,7 @@ import {
   withHourAhead,
 } from './arrival-time.queries.js';
 import type { NotedHour } from './arrival-time.queries.js';
+import { BookedArrivalService } from './booked-arrival.service.js';
 
 const hourOf = ({ confirmationId }: ConfirmationRow): string => hourToldOf(confirmationId);
 const isOther = ({ arrivesAt, before }: NotedHour): boolean => before?.getTime() !== arrivesAt?.getTime();
@@ -65,6 +66,7 @@ export class ArrivalTimeService {
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
     private readonly outbox: Outbox,
+    private readonly booked: BookedArrivalService,
     private readonly eyes: OtherEyes,
     private readonly clock: Clock,
   ) {}
@@ -95,6 +97,10 @@ export class ArrivalTimeService {
       if (lead.acceptedArrivalAt !== null || (before === null && isConditional(lead))) await this.promiseFor(tx, each, lead, null);
       await this.outbox.add(tx, [attentionCleared(callBackKey(hourOf(lead)), at)]);
     }
+    await this.booked.share(
+      tx,
+      noted.map(({ caseRef }) => caseRef),
+    );
     // Also for the same hour: it was moved away and back, or saved once more because nobody had been asked.
     if (noted.length > 0)
       await this.askLeads(

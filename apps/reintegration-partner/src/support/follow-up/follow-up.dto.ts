@@ -46,6 +46,12 @@ export class FollowUpReportDto {
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
 }
 
+class FollowedPersonDto {
+  @ApiProperty({ enum: ['adult', 'child', 'unknown'] }) ageBand!: string;
+  @ApiProperty({ nullable: true, type: String }) region!: string | null;
+  @ApiProperty() dependants!: number;
+}
+
 export class FollowUpView {
   @ApiProperty({ format: 'uuid' }) followUpId!: string;
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
@@ -63,6 +69,12 @@ export class FollowUpView {
   @ApiProperty({ enum: ['planned', 'overdue', 'not-reached'] }) state!: string;
   /** What the partner has promised: whether it was given is asked too. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
+  @ApiProperty({ nullable: true, type: String }) country!: string | null;
+  /** As in the request; null if the partner is no longer shown it. */
+  @ApiProperty({ nullable: true, type: FollowedPersonDto }) person!: FollowedPersonDto | null;
+  @ApiProperty({ format: 'date-time', nullable: true, type: String }) arrivedAt!: Date | null;
+  /** As named in the partner's confirmation. */
+  @ApiProperty({ nullable: true, type: String }) caseworker!: string | null;
 }
 
 export class FollowUpPage {

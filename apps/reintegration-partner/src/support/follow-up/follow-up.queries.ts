@@ -190,6 +190,9 @@ type OpenFollowUp = FollowUpRow & {
   readonly services: readonly ServiceCode[];
   readonly supportRequestId: string | null;
   readonly requestNumber: string | null;
+  readonly person: { readonly ageBand: string; readonly region: string | null; readonly dependants: number } | null;
+  readonly arrivedAt: Date | null;
+  readonly caseworker: string | null;
 };
 
 /** Follow-ups the caller is to make, by due date; row-level security shows no others. */
@@ -205,10 +208,13 @@ export function openFollowUps(
     WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'} AND ${kind}
       AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid) ORDER BY due_at, follow_up_id LIMIT $4)`;
   return tx.query<OpenFollowUp[]>(
-    `SELECT ${COLUMNS}, "supportRequestId", "requestNumber", ARRAY (SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id
+    `SELECT ${COLUMNS}, "supportRequestId", "requestNumber", person, (SELECT a.arrived_at FROM arrival a WHERE a.case_ref = f.case_ref) AS "arrivedAt",
+       (SELECT k.caseworker FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id AND k.lead AND k.${IS_LIVE} LIMIT 1) AS caseworker,
+       ARRAY (SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id
        AND k.${IS_LIVE} ORDER BY 1) AS services
      FROM (${pageOf("state IN ('planned', 'overdue')")} UNION ALL ${pageOf(staysListed('$5'))}) f
-     LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", ${REQUEST_NUMBER} AS "requestNumber"
+     LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", ${REQUEST_NUMBER} AS "requestNumber",
+         jsonb_build_object('ageBand', r.age_band, 'region', r.region, 'dependants', r.persons - 1) AS person
        FROM offer o JOIN support_request r USING (support_request_id) WHERE o.case_ref = f.case_ref AND o.partner_id = f.partner_id) r ON true
      ORDER BY due_at, follow_up_id LIMIT $4`,
     [organisation, after?.at ?? '-infinity', after?.id ?? NIL_UUID, limit, now],

@@ -62,18 +62,24 @@ export class FollowUpService {
       await recordList(tx, { action: 'follow-up.read', caller, shown, purpose: 'arrival-and-follow-up' }, this.clock.now());
       return open;
     });
-    const items = rows.map(({ followUpId, caseRef, supportRequestId, requestNumber, partnerId, month, dueAt, state, services }) => ({
-      followUpId,
-      caseRef,
-      supportRequestId,
-      number: requestNumber === null ? null : numberOf(requestNumber),
-      partnerId,
-      month,
-      dueAt,
-      reportableFrom: reportableFrom({ month, dueAt }),
-      state: state === 'recorded' ? 'not-reached' : state,
-      services,
-    }));
+    const items = rows.map(
+      ({ followUpId, caseRef, supportRequestId, requestNumber, partnerId, month, dueAt, state, services, ...row }) => ({
+        followUpId,
+        caseRef,
+        supportRequestId,
+        number: requestNumber === null ? null : numberOf(requestNumber),
+        partnerId,
+        month,
+        dueAt,
+        reportableFrom: reportableFrom({ month, dueAt }),
+        state: state === 'recorded' ? 'not-reached' : state,
+        services,
+        country: row.country,
+        person: row.person,
+        arrivedAt: row.arrivedAt,
+        caseworker: row.caseworker,
+      }),
+    );
     const last = rows.length === limit ? rows.at(-1) : undefined;
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.dueAt.toISOString(), last.followUpId]) };
   }

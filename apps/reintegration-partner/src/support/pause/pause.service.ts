@@ -4,6 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
+import { BookedArrivalService } from '../arrival-time/booked-arrival.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import {
   extendReaffirmations,
@@ -28,6 +29,7 @@ export class PauseService {
     private readonly effects: CaseEffectsService,
     private readonly doubts: ReaffirmationService,
     private readonly hours: ArrivalTimeService,
+    private readonly booked: BookedArrivalService,
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
@@ -39,6 +41,10 @@ export class PauseService {
     const casesThatAre = (paused: boolean): string[] => changed.filter(({ isPaused }) => isPaused === paused).map(({ caseRef }) => caseRef);
     await this.pause(tx, casesThatAre(true));
     await this.resume(tx, casesThatAre(false));
+    await this.booked.share(
+      tx,
+      changed.map(({ caseRef }) => caseRef),
+    );
   }
 
   /** Under the lock of the cases. Skips those that are not paused. */
@@ -76,7 +82,7 @@ export class PauseService {
       idsOf(offers).filter((id) => afterPause.includes(id)),
       'offer',
       at,
-      { endsPause: true },
+      { news: 'pause-ended' },
     );
     await this.cases.write(
       tx,
@@ -103,7 +109,7 @@ export class PauseService {
     const awaited = await extendReaffirmations(tx, deadlines, at);
     // The new deadline may lie after the first day of travel, so the confirmation is put in doubt: nobody leaves on it unanswered.
     const doubted = awaited.filter(({ isStanding }) => isStanding).map(({ caseRef, confirmationId }) => ({ caseRef, confirmationId }));
-    await this.doubts.ask(tx, doubted, at, idsOf(offers), { endsPause: true });
+    await this.doubts.ask(tx, doubted, at, idsOf(offers), { news: 'pause-ended' });
     await this.hours.askLeads(tx, caseRefs, at);
   }
 }

@@ -26,7 +26,7 @@ async function send(message: object): Promise<void> {
   await service.settled();
 }
 const check = (of: ReturnSubmitted, version: number, supportPaused: boolean, revision = 1) =>
-  send(messageOf(ReturnSupportChecked, { ...about(of), revision, version, supportPaused }));
+  send(messageOf(ReturnSupportChecked, { ...about(of), revision, version, supportPaused, arrivalShared: false }));
 async function after(days: number): Promise<void> {
   service.clock.advance({ days });
   await service.due();

@@ -5,6 +5,7 @@ import { Clock } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
+import { BookedArrivalService } from '../arrival-time/booked-arrival.service.js';
 import { hasLeftOutside } from '../../catalogue/need/support-need.js';
 import { MovedDatesService } from '../support-request/moved-dates.service.js';
 import { SendingService } from '../support-request/sending.service.js';
@@ -39,6 +40,7 @@ export class ReturnEventService {
     private readonly doubts: ReaffirmationService,
     private readonly sending: SendingService,
     private readonly pauses: PauseService,
+    private readonly booked: BookedArrivalService,
     private readonly clock: Clock,
   ) {}
 
@@ -66,6 +68,7 @@ export class ReturnEventService {
     // Facts that are still to come are planned for when they are here.
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());
+    await this.booked.share(tx, [...ended]);
     await this.arrivals.callOff(tx, back);
     await this.effects.comeBack(tx, back, this.clock.now());
     const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
@@ -90,6 +93,7 @@ export class ReturnEventService {
     await this.arrivals.expect(tx, current, asked);
     await this.followUps.followDepartures(tx, departures);
     await this.cases.noteLeaving(tx, caseRefs);
+    await this.booked.share(tx, caseRefs);
     await this.hours.endFirstQuestions(tx, caseRefs, this.clock.now());
     const cases = await this.cases.read(tx, caseRefs);
     // Whoever is removed outside clearance may have nobody, or not all they need: somebody is asked after all, for the day they left.

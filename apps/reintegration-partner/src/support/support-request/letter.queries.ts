@@ -5,10 +5,13 @@ import type { LetterKind } from './support-case.js';
 
 export const letterDue = (letterId: string): LetterDue => messageOf(LetterDue, { letterId });
 
+/** What a letter reports besides the state of the request. */
+export type LetterNews = 'pause-ended' | 'arrival-time';
+
 export interface LetterOptions {
   /** Written also during a pause. It then says only that the request is paused. */
   readonly despitePause?: boolean;
-  readonly endsPause?: boolean;
+  readonly news?: LetterNews;
 }
 
 /**
@@ -24,14 +27,14 @@ export async function insertLetters(
 ): Promise<string[]> {
   if (offerIds.length === 0) return [];
   const letters = await tx.query<{ letterId: string }[]>(
-    `INSERT INTO letter (letter_id, offer_id, kind, offered_at, ends_pause, expires_at)
+    `INSERT INTO letter (letter_id, offer_id, kind, offered_at, news, expires_at)
      SELECT gen_random_uuid(), o.offer_id, $2, o.offered_at, $5, $3::timestamptz + CASE $2 WHEN 'kept' THEN interval '120 days' ELSE interval '14 days' END
      FROM offer o JOIN partner p USING (partner_id) JOIN support_request r USING (support_request_id)
      WHERE o.offer_id = ANY ($1) AND p.contact_email IS NOT NULL AND (o.pause IS NULL OR ($4 AND o.pause = 'shown')) AND CASE $2 WHEN 'kept'
        THEN EXISTS (SELECT FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${HELD})
        ELSE o.state IN ('open', 'silent') AND NOT r.provisional AND ($4 OR NOT o.withheld) END
      RETURNING letter_id AS "letterId"`,
-    [offerIds, kind, at, options.despitePause === true, options.endsPause === true],
+    [offerIds, kind, at, options.despitePause === true, options.news ?? null],
   );
   return letters.map(({ letterId }) => letterId);
 }

@@ -57,6 +57,9 @@ export interface OfferedRequest {
   /** On the way, or there. */
   readonly hasLeft: boolean;
   readonly arrivalCalledOff: boolean;
+  /** The booked arrival time, while this partner may know it. */
+  readonly bookedAt: string | null;
+  readonly bookedZone: string | null;
   /** To the partner that leads, where another hour than the first is planned, or there are conditions. */
   readonly arrivalHour: ArrivalHour | null;
 }
@@ -76,6 +79,11 @@ export interface OwnConfirmation {
   readonly caseworker: string | null;
   readonly alternate: string | null;
   readonly conditions: readonly string[];
+}
+
+export interface BookedArrival {
+  readonly arrivesAt: string;
+  readonly timeZone: string | null;
 }
 
 export interface PartnerView {
@@ -112,6 +120,10 @@ export interface PartnerView {
   readonly hasLeft?: boolean;
   readonly arrivalCalledOff?: boolean;
   readonly arrivalHour?: ArrivalHour | null;
+  readonly bookedArrival?: BookedArrival | null;
+  /** Who asks; null for a host request. */
+  readonly authorityName?: string | null;
+  readonly contactPhone?: string | null;
   readonly dependants?: number;
   readonly toGuardian?: boolean;
   readonly treatmentNeeds?: readonly ServiceCode[];
@@ -128,6 +140,12 @@ function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): 
   if (window === null || window.latest >= since) return window;
   const day = state === 'confirmed' ? askedOn : today;
   return { earliest: day, latest: day };
+}
+
+/** Until its day has passed, or the departure gives the partner that meets the person `scheduledArrivalAt`. */
+function bookedArrival({ bookedAt, bookedZone, scheduledArrivalAt }: OfferedRequest, today: string): BookedArrival | null {
+  if (bookedAt === null || scheduledArrivalAt !== null || dayOf(new Date(bookedAt)) < today) return null;
+  return { arrivesAt: bookedAt, timeZone: bookedZone };
 }
 
 /** As people say it to each other. */
@@ -186,6 +204,7 @@ export function partnerView(offered: OfferedRequest, label: (code: ServiceCode) 
     hasLeft: request.hasLeft,
     arrivalCalledOff: request.arrivalCalledOff,
     arrivalHour: request.arrivalHour,
+    bookedArrival: bookedArrival(request, today),
     dependants: need.heads.persons - 1,
     toGuardian: request.scheduledArrivalAt !== null && need.services.some(({ code }) => code === 'SV-13'),
     treatmentNeeds: need.services.map((service) => service.code).filter((code) => label(code).treatment),

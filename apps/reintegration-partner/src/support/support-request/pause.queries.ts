@@ -9,6 +9,7 @@ export interface PauseCheck {
   readonly revision: number;
   readonly version: number;
   readonly supportPaused: boolean;
+  readonly arrivalShared: boolean;
 }
 
 /** Of `support_case c`: its newest facts may turn out to be a legal bar. */
@@ -17,12 +18,13 @@ const IS_UNCHECKED = `(c.revision_to_check > c.checked_revision AND c.phase <> '
 /** Locks the cases and keeps the newest check of each, also if its facts are still to come. Returns those that changed. */
 export async function recordChecks(tx: Tx, checks: readonly PauseCheck[]): Promise<{ caseRef: string; isPaused: boolean }[]> {
   return tx.query(
-    `INSERT INTO support_case AS c (case_ref, authority, paused, pause_version, checked_revision)
-     SELECT r."caseRef", r.authority, r."supportPaused", r.version, r.revision
-     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, "supportPaused" boolean, version integer, revision integer)
+    `INSERT INTO support_case AS c (case_ref, authority, paused, pause_version, checked_revision, arrival_shared)
+     SELECT r."caseRef", r.authority, r."supportPaused", r.version, r.revision, r."arrivalShared"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, "supportPaused" boolean, version integer, revision integer,
+       "arrivalShared" boolean)
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef") ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET paused = excluded.paused, pause_version = excluded.pause_version,
-       checked_revision = excluded.checked_revision
+       checked_revision = excluded.checked_revision, arrival_shared = excluded.arrival_shared
      WHERE (excluded.checked_revision, excluded.pause_version) > (c.checked_revision, c.pause_version)
      RETURNING case_ref AS "caseRef", ${IS_PAUSED} AS "isPaused"`,
     [JSON.stringify(checks)],

@@ -33,8 +33,8 @@ export class SupportRequestConsumer {
     await this.inbox.batch(
       batch.filter(({ data }) => READY.includes(data.to) || data.supportPaused !== undefined),
       async (tx, fresh) => {
-        const checks = fresh.flatMap(({ caseRef, authority, revision, version, supportPaused }) =>
-          supportPaused === undefined ? [] : [{ caseRef, authority, revision, version, supportPaused }],
+        const checks = fresh.flatMap(({ caseRef, authority, revision, version, supportPaused, arrivalShared = false }) =>
+          supportPaused === undefined ? [] : [{ caseRef, authority, revision, version, supportPaused, arrivalShared }],
         );
         if (checks.length > 0) await this.pauses.follow(tx, newestOfEachCase(checks, isLater));
         const ready = fresh.filter(({ to }) => READY.includes(to));

@@ -12,6 +12,8 @@ export class SupportRequestPageDto extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() open?: boolean;
   /** Partners only: whose person is on the way to them, or should have arrived; by when they arrive. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() arriving?: boolean;
+  /** Partners only: arrivals that are booked for today or later and are not yet under `arriving`; by when they arrive. */
+  @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() booked?: boolean;
   /** `false` leaves out provisional and paused requests that the partner has not confirmed: with `open`, its to-do list. Partners only. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() provisional?: boolean;
   /** Authorities and monitors only: `true` lists only the current amendment of each return. */
@@ -117,6 +119,17 @@ class HostTermsDto {
   @ApiProperty() urgent!: boolean;
 }
 
+class BookedArrivalDto {
+  @ApiProperty({ format: 'date-time' }) arrivesAt!: string;
+  /** IANA name of the time zone at the place of arrival. */
+  @ApiProperty({ nullable: true, type: String }) timeZone!: string | null;
+}
+
+class ConfirmedByDto {
+  @ApiProperty() partnerName!: string;
+  @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
+}
+
 export class SentRequestDto {
   /** Of the current amendment. */
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
@@ -171,6 +184,12 @@ export class OfferedRequestDto {
   @ApiPropertyOptional() arrivalCalledOff?: boolean;
   /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
+  /** For the lead and the receiving partner, after approval and with the person's consent (CN-02). */
+  @ApiPropertyOptional({ nullable: true, type: BookedArrivalDto }) bookedArrival?: BookedArrivalDto | null;
+  /** Partners only: the authority that asks; null for assistance in the host country. */
+  @ApiPropertyOptional({ nullable: true, type: String }) authorityName?: string | null;
+  /** Partners only: the number to call about an arrival or an emergency; null if the installation has set none. */
+  @ApiPropertyOptional({ nullable: true, type: String }) contactPhone?: string | null;
   @ApiPropertyOptional() dependants?: number;
   /** This partner awaits a child that needs a guardian (SV-13): until that guardian has it, report `handoverAccepted: false`. */
   @ApiPropertyOptional() toGuardian?: boolean;
@@ -183,4 +202,6 @@ export class SupportRequestPage {
   @ApiPropertyOptional() nextCursor?: string;
   /** To an authority or a monitor that names a `caseRef`: what was promised, and awaits the partner's word that it still stands. */
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) servicesInDoubt?: readonly ServiceCode[];
+  /** To the same readers: who has confirmed what, the lead partner first. */
+  @ApiPropertyOptional({ isArray: true, type: ConfirmedByDto }) confirmedBy?: readonly ConfirmedByDto[];
 }

@@ -1,4 +1,5 @@
 import { NIL_UUID } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../arrival-time/arrival-time.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
@@ -26,7 +27,7 @@ const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation
 const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', NOT k.in_doubt, k.reaffirm_by, k.lead DESC, k.confirmation_id`;
 
 const OFFERED = `SELECT r.support_request_id AS "requestId", ${REQUEST_NUMBER} AS "requestNumber", r.version, r.case_ref AS "caseRef",
-    r.provisional, o.pause IS NOT NULL AS paused, o.sent_terms AS "sentTerms", o.earlier_terms AS "earlierTerms",
+    r.provisional, o.pause IS NOT NULL AS paused, o.arrives_at AS "bookedAt", o.arrival_zone AS "bookedZone", o.sent_terms AS "sentTerms", o.earlier_terms AS "earlierTerms",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
     ARRAY(SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}) AS promised,
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
@@ -55,6 +56,8 @@ interface Which {
   readonly organisation: string | null;
   readonly open: boolean;
   readonly arriving: boolean;
+  /** Only those with a booked arrival from this time on; null: no such filter. */
+  readonly bookedFrom: Date | null;
   /** Leaves out unanswered requests that are provisional or paused. */
   readonly sentOnly?: boolean;
   readonly caseRef: string | null;
@@ -75,9 +78,14 @@ const HOUR_AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM co
     AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back')
     AND (NOT has_departed(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
 
+/** Once the person has left, the partner that awaits them finds the request under `arriving`. */
+const BOOKED = `o.arrives_at IS NOT NULL AND ${hasPromise(`'standing'`)}
+  AND NOT EXISTS (SELECT FROM arrival w WHERE w.case_ref = o.case_ref AND w.partner_id = o.partner_id AND w.state <> 'called-off')`;
+
 /** Where the next page may lie: each part has an index in the order of the list, or is as small as what is under way. */
-function partsOf({ organisation, open, arriving, sentOnly = false }: Which): string[] {
+function partsOf({ organisation, open, arriving, bookedFrom, sentOnly = false }: Which): string[] {
   const of = (table: string): string => (organisation === null ? `${table}.by_liaison AND $1::text IS NULL` : `${table}.organisation = $1`);
+  if (bookedFrom !== null) return [`offer o WHERE ${of('o')} AND ${BOOKED}`];
   if (arriving) {
     const shown = open ? `(${OPEN} OR (${AWAITED}) OR (${HOUR_AWAITED}))` : `(${OPEN} OR ${PROMISED})`;
     return [`arrival a JOIN offer o USING (case_ref, partner_id) WHERE a.${IS_AWAITED} AND ${of('a')} AND ${of('o')} AND ${shown}`];
@@ -94,14 +102,14 @@ const ARRIVES_AT = `date_trunc('milliseconds', coalesce(a.scheduled_arrival_at, 
 
 /** Requests offered to the caller; row-level security shows it no others. Of people on the way the next to arrive comes first. */
 export function offeredRequests(tx: Tx, which: Which, after: Position | null, limit: number): Promise<OfferedRow[]> {
-  const order = `${which.arriving ? ARRIVES_AT : 'o.offered_at'}, o.offer_id`;
+  const order = `${which.bookedFrom !== null ? 'o.arrives_at' : which.arriving ? ARRIVES_AT : 'o.offered_at'}, o.offer_id`;
   const ofCase = which.caseRef === null ? '$5::uuid IS NULL' : OF_CASE;
   const parts = partsOf(which).map(
     (part) => `(SELECT o.offer_id FROM ${part} AND ${ofCase} AND (${order}) > ($2::timestamptz, $3::uuid) ORDER BY ${order} LIMIT $4)`,
   );
   return tx.query<OfferedRow[]>(`${OFFERED} WHERE o.offer_id = ANY (ARRAY(${parts.join(' UNION ALL ')})) ORDER BY ${order} LIMIT $4`, [
     which.organisation,
-    after?.at ?? '-infinity',
+    after?.at ?? which.bookedFrom ?? '-infinity',
     after?.id ?? NIL_UUID,
     limit,
     which.caseRef,
@@ -165,4 +173,18 @@ export function requestsOfAuthority(
 
 export function requestOfAuthority(tx: Tx, requestId: string): Promise<AuthorityRow[]> {
   return tx.query<AuthorityRow[]>(`${OF_AUTHORITY} WHERE r.support_request_id = $1`, [requestId]);
+}
+
+export interface ConfirmedBy {
+  readonly partnerName: string;
+  readonly services: readonly ServiceCode[];
+}
+
+/** As the system: the partners whose confirmations count in this case. */
+export function confirmedBy(tx: Tx, caseRef: string): Promise<ConfirmedBy[]> {
+  return tx.query(
+    `SELECT p.name AS "partnerName", k.services FROM confirmation k JOIN partner p USING (partner_id)
+     WHERE k.case_ref = $1 AND k.state = 'standing' ORDER BY k.lead DESC, k.confirmed_at`,
+    [caseRef],
+  );
 }

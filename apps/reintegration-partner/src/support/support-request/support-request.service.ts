@@ -1,18 +1,20 @@
 import { Injectable } from '@nestjs/common';
-import { dayOf, SERVICES } from '@safeguard/contracts';
+import { dayOf, SERVICES, startOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { isAllowedIn, isPartner, purposeOf, toldToPartner } from '@safeguard/identity';
+import { isAllowedIn, isPartner, organisationNames, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, NotYours } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
+import { ReintegrationPartnerConfig } from '../../reintegration-partner.config.js';
 import { servicesInDoubt } from './reaffirmation.queries.js';
 import { numberOf, partnerView } from './offer-view.js';
 import type { AuthorityView, OfferedRequest, PartnerView, ServiceLabel } from './offer-view.js';
 import type { SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
 import { supportOnRecord } from './support-history.queries.js';
 import {
+  confirmedBy,
   currentAmendment,
   offeredRequest,
   offeredRequests,
@@ -27,11 +29,16 @@ const PAGE = 50;
 /** Reads in the caller's own context: row-level security decides what there is to see, the view decides what of it is told. */
 @Injectable()
 export class SupportRequestService {
+  private readonly organisationNames: ReadonlyMap<string, string>;
+
   constructor(
     private readonly transactions: Transactions,
     private readonly catalogues: CatalogueService,
+    private readonly config: ReintegrationPartnerConfig,
     private readonly clock: Clock,
-  ) {}
+  ) {
+    this.organisationNames = new Map(Object.entries(organisationNames(config.GATEWAY_ORGANISATION_NAMES)));
+  }
 
   async list(caller: Caller, page: SupportRequestPageDto): Promise<SupportRequestPage> {
     const limit = page.limit ?? PAGE;
@@ -41,11 +48,12 @@ export class SupportRequestService {
       if (isPartner(caller)) {
         const organisation = isLiaison(caller) ? null : caller.organisation;
         const arriving = page.arriving ?? false;
-        const which = { organisation, open: page.open ?? false, arriving, caseRef, sentOnly: page.provisional === false };
+        const bookedFrom = page.booked === true ? startOf(dayOf(this.clock.now())) : null;
+        const which = { organisation, open: page.open ?? false, arriving, bookedFrom, caseRef, sentOnly: page.provisional === false };
         const rows = await offeredRequests(tx, which, after, limit);
         await this.recordCases(tx, caller, rows);
         const items = rows.map((row) => this.told(row));
-        return pageOf(items, rows.length === limit ? rows.map((row) => ({ at: positionIn(row, arriving), id: row.offerId })) : []);
+        return pageOf(items, rows.length === limit ? rows.map((row) => ({ at: positionIn(row, page), id: row.offerId })) : []);
       }
       const authority = isAllowedIn('mandate', caller.roles, 'support-request.read') ? null : caller.organisation;
       const filter = { authority, caseRef, openOnly: page.open ?? false, currentOnly: page.current ?? false };
@@ -54,7 +62,13 @@ export class SupportRequestService {
       const found = pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
       // Only to whom the database has shown a request of that case.
       if (caseRef === null || items.length === 0) return found;
-      return Object.assign(found, { servicesInDoubt: await asSystem(tx, () => servicesInDoubt(tx, caseRef)) });
+      return Object.assign(
+        found,
+        await asSystem(tx, async () => ({
+          servicesInDoubt: await servicesInDoubt(tx, caseRef),
+          confirmedBy: await confirmedBy(tx, caseRef),
+        })),
+      );
     });
   }
 
@@ -101,7 +115,10 @@ export class SupportRequestService {
 
   private told(row: OfferedRequest): PartnerView {
     const view = partnerView(row, (code) => this.label(code), dayOf(this.clock.now()));
-    return toldToPartner(row.isConfirmed ? 'confirmed' : 'offered', view) as PartnerView;
+    const { authority, host } = row.need;
+    const authorityName = authority === undefined || host !== undefined ? null : (this.organisationNames.get(authority) ?? authority);
+    const contactPhone = this.config.REINTEGRATION_PARTNER_CONTACT_PHONE ?? null;
+    return toldToPartner(row.isConfirmed ? 'confirmed' : 'offered', { ...view, authorityName, contactPhone }) as PartnerView;
   }
 
   private label(code: ServiceCode): ServiceLabel {
@@ -114,8 +131,8 @@ const authorityView = ({ requestNumber, ...row }: AuthorityRow): AuthorityView =
 
 const isLiaison = (caller: Caller): boolean => caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
 
-const positionIn = ({ offeredAt, scheduledArrivalAt }: OfferedRequest, arriving: boolean): string =>
-  arriving ? (scheduledArrivalAt ?? offeredAt) : offeredAt;
+const positionIn = ({ offeredAt, scheduledArrivalAt, bookedAt }: OfferedRequest, { arriving, booked }: SupportRequestPageDto): string =>
+  (booked === true ? bookedAt : arriving === true ? scheduledArrivalAt : null) ?? offeredAt;
 
 /** Positions are microseconds in the database and milliseconds here; offers carry milliseconds only. */
 function pageOf(items: readonly object[], positions: readonly { readonly at: string | Date; readonly id: string }[]): SupportRequestPage {

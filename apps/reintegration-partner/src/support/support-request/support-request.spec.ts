@@ -250,6 +250,8 @@ test('what a partner sees holds no fact, no reason and no case reference before 
         'accompanyingChildren',
         'ageBand',
         'answerBy',
+        'authorityName',
+        'contactPhone',
         'changes',
         'country',
         'excludedPlaces',

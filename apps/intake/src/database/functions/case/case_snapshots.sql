@@ -11,7 +11,7 @@ RETURNS TABLE (return_id uuid, case_ref uuid, organisation text, party_id uuid, 
   destination_level text, individual_level text, overall_level text, factors text, child boolean, safeguards jsonb,
   support_request_id uuid, required_services text, partners_asked integer, declined_by_partners text, confirmations json, orders text,
   acts json, stated_facts json, stated_dangers text, has_unverified boolean, corrects_danger boolean,
-  support_paused boolean, support_checked_revision integer)
+  support_paused boolean, support_checked_revision integer, arrival_shared boolean, is_booked_with_consent boolean)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan SET enable_mergejoin = off AS
   $$
 #variable_conflict use_column
@@ -136,7 +136,11 @@ BEGIN
             WHERE x.return_id = p.return_id AND x.revision >= (a.payload ->> 'revision')::int AND x.revision < p.revision
           )
       ),
-      p.support_paused, p.support_checked_revision
+      p.support_paused, p.support_checked_revision, p.arrival_shared,
+      CASE
+        WHEN (SELECT true FROM journey_return j WHERE j.return_id = p.return_id LIMIT 1) THEN public.partner_may_know(p.return_id, NULL)
+        ELSE false
+      END
     FROM planned_return p
       LEFT JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       LEFT JOIN LATERAL (

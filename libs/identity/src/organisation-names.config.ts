@@ -1,5 +1,5 @@
-import { ORGANISATION_ID } from '@safeguard/identity';
 import { ConfigError } from '@safeguard/platform';
+import { ORGANISATION_ID } from './oidc-issuer.js';
 
 const MOST_LETTERS = 200;
 

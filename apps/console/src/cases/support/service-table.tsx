@@ -1,0 +1,55 @@
+import { Table, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useFormat } from '../../shared/ui/format.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import type { Tone } from '../../shared/ui/status-badge.js';
+import { WideTable } from '../../shared/ui/wide-table.js';
+import { helpStanding } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import type { useHelpInDoubt } from '../case/unconfirmed-support.js';
+
+const TONES: Record<ReturnType<typeof helpStanding>, Tone> = {
+  confirmed: 'success',
+  open: 'waiting',
+  'in-doubt': 'waiting',
+  unchecked: 'neutral',
+  declined: 'neutral',
+};
+
+interface Props {
+  readonly support: NonNullable<PlannedReturn['support']>;
+  readonly doubts: ReturnType<typeof useHelpInDoubt>;
+  readonly hasLeft: boolean;
+}
+
+/** Each required service with its status. Authorities and monitors also see who confirmed it, and which needs are not assessed. */
+export function ServiceTable({ support, doubts, hasLeft }: Props) {
+  const { t } = useTranslation(['support', 'case', 'terms']);
+  const format = useFormat();
+  const { confirmedBy = [], items = [] } = doubts.query.data ?? {};
+  const requested = hasLeft ? [] : (items.find(({ supportRequestId }) => supportRequestId === support.supportRequestId)?.services ?? []);
+  return (
+    <WideTable label={t('table.services')} head={[t('choice.service'), t('table.status')]}>
+      {support.required.map((code) => {
+        const status = helpStanding(support, code, doubts);
+        const partner = support.confirmed.includes(code) ? confirmedBy.find(({ services }) => services.includes(code)) : undefined;
+        return (
+          <Table.Tr key={code}>
+            <Table.Th scope="row" fw={400}>
+              {t(`terms:${code}`)}
+              {requested.some((service) => service.code === code && service.unassessed === true) && (
+                <Text size="sm" c="dimmed">
+                  {t('table.unassessed')}
+                </Text>
+              )}
+            </Table.Th>
+            <Table.Td>
+              <StatusBadge tone={TONES[status]}>{format.first(t(`case:support.${status}`))}</StatusBadge>{' '}
+              {partner !== undefined && <bdi>{partner.partnerName}</bdi>}
+            </Table.Td>
+          </Table.Tr>
+        );
+      })}
+    </WideTable>
+  );
+}
