@@ -28,9 +28,7 @@ describe('what partners and officers read about support', () => {
 
   async function expectAccessible(page: Page): Promise<void> {
     expect([await barriers(page), await sticksOut(page)]).toEqual([[], []]);
-    await page.screenshot({ path: `/tmp/pause-work/shot-${String((shots += 1))}.png`, fullPage: true }); // SHOT
   }
-  let shots = 0; // SHOT
   /** At 360 px, in English and right to left. */
   async function check(user: 'olga.officer' | 'carla.coordinator', path: string, key: string): Promise<Page> {
     const pages = [];
