@@ -279,8 +279,11 @@ describe('npm start', () => {
     expect([declined.status, declined.stdout]).toEqual([1, expect.stringContaining('Nothing was deleted.')]);
   });
 
-  inFullRun('the second start has the data', async () => {
+  inFullRun('the second start has the same users and their data', async () => {
+    const { address, issuer } = system;
+    await neighbour?.stop(); // frees the usual ports, if it had them
     system = await RunningSystem.start({ folder });
+    expect([system.address, system.issuer]).toEqual([address, issuer]);
     expect(listedBeforeStop).toBeGreaterThan(0);
     expect(await registered()).toBe(listedBeforeStop);
   });

@@ -9,6 +9,7 @@ export interface Layout {
   readonly clientSecretFile: string;
   readonly demoMachineKeyFile: string;
   readonly demoCasesPendingFile: string;
+  readonly portsFile: string;
   readonly postgres: string;
   readonly rabbitmq: string;
   readonly logs: string;

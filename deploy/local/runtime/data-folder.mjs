@@ -42,6 +42,7 @@ export function dataLayout(env = process.env) {
     demoMachineKeyFile: at('secrets/demo-machine-key.json'),
     formerStartedWithFile: at('started-with'),
     demoCasesPendingFile: at('demo-cases.pending'),
+    portsFile: at('ports.json'),
     postgres: at('postgres'),
     rabbitmq: at('rabbitmq'),
     logs: at('logs'),
@@ -163,6 +164,7 @@ export function clearDataFolder(layout) {
     layout.files,
     layout.formerStartedWithFile,
     layout.demoCasesPendingFile,
+    layout.portsFile,
   ]) {
     rmSync(path, { recursive: true, force: true });
   }

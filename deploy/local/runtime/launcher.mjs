@@ -18,7 +18,8 @@ import { loadDemoCases, planDemoCases } from './demo-cases.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, IS_PACKAGE } from '../install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
 import { PORTS, SERVICES } from './services.mjs';
-import { claimPort, claimThisPort } from './ports.mjs';
+import { claimPort } from './ports.mjs';
+import { claimPublicPorts, PortRefused } from './public-ports.mjs';
 import { abandonPrograms, killServers, pause, ProgramFailed } from './processes.mjs';
 import { asTyped, paint, say, step } from './progress.mjs';
 import { endLeftoverBroker } from '../servers/rabbitmq.mjs';
@@ -96,23 +97,10 @@ async function startServers(layout, secrets, undo, goOn) {
   return { databaseUrl: results[0].value, amqpUrl: results[1].value };
 }
 
-/** A proxy or a public address depends on these ports, so no other may be taken in their place. */
-const FIXED_PORTS = { gateway: 'SAFEGUARD_GATEWAY_PORT', issuer: 'SAFEGUARD_ISSUER_PORT' };
-
-async function claimPorts() {
-  const ports = {};
-  for (const [name, setting] of Object.entries(FIXED_PORTS)) {
-    if (!process.env[setting]) continue;
-    const port = Number(process.env[setting]);
-    if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new UserError(`${setting} must be a port number.`);
-    if (Object.values(ports).includes(port)) throw new UserError(`The gateway and the issuer need different ports. Change ${setting}.`);
-    ports[name] = await claimThisPort(port).catch(() => {
-      throw new UserError(`Port ${port}, which ${setting} gives the ${name}, is in use. Stop the program that listens on it.`);
-    });
-  }
-  for (const name of ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer', 'mail']) {
-    ports[name] ??= await claimPort(PORTS[name]);
-  }
+async function claimPorts(layout) {
+  const ports = await claimPublicPorts(layout, process.env, (message) => say(`${paint(33, 'Warning:')} ${message}`));
+  for (const name of ['intake', 'country-risk', 'reintegration-partner', 'notification', 'mail'])
+    ports[name] = await claimPort(PORTS[name]);
   return ports;
 }
 
@@ -137,7 +125,7 @@ async function run(undo, flags, goOn) {
   const secrets = secretsOf(layout);
   await prepare(goOn);
   const { startMesh } = await import('./start-services.mjs');
-  const ports = await claimPorts();
+  const ports = await claimPorts(layout);
   const servers = await startServers(layout, secrets, undo, goOn);
   goOn();
   rememberSettings(layout, process.env);
@@ -189,6 +177,7 @@ export async function start(flags) {
     if (stopping()) return; // what failed, failed because of the stop, which goes on
     const expected = [
       UserError,
+      PortRefused,
       AlreadyRunning,
       NothingToRunOn,
       MissingSecrets,
