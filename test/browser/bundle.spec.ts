@@ -1,7 +1,7 @@
 import { ROLES } from '@safeguard/contracts';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { BUILT, firstLoadOf } from './first-load.js';
+import { BUILT, firstLoadOf, laterScriptsOf } from './first-load.js';
 
 /** Compressed, in the language whose words weigh most. */
 const FIRST_LOAD_BYTES = 200_000;
@@ -17,6 +17,12 @@ test.each(ROLES)('what %s loads first is below 200 kB, or 240 kB with the map of
     }),
   );
   expect(Math.max(...sizes)).toBeLessThan(role === 'analyst' ? WITH_MAP_BYTES : FIRST_LOAD_BYTES);
+});
+
+test.each(ROLES)('no screen of %s needs more than ten further scripts, translations included', async (role) => {
+  const screens = Object.entries(await laterScriptsOf(role));
+  expect(screens.length).toBeGreaterThan(0);
+  expect(screens.filter(([, scripts]) => scripts.length > 10)).toEqual([]);
 });
 
 test('phones can install the console: every icon is there, in the size that is promised', () => {

@@ -1,9 +1,11 @@
 import type { Role } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { fileOf } from './catalogue-files.js';
+import { chunkOf } from '../../apps/console/catalogues.plugin.js';
 
 export const BUILT = 'dist/console';
 
@@ -14,27 +16,22 @@ interface Chunk {
   readonly css?: readonly string[];
 }
 
-interface Area {
-  readonly folder: string;
-  readonly guide?: true;
-  readonly worksOffline?: true;
-  readonly screens: readonly { readonly path: string; readonly load: () => Promise<unknown> }[];
+interface Screen {
+  readonly path: string;
+  readonly words?: readonly string[];
+  readonly load: () => Promise<unknown>;
 }
 
-/** A chunk with everything that must be there before it runs. */
-function needed(manifest: Readonly<Record<string, Chunk>>, name: string, into: Set<string>): void {
-  const chunk = manifest[name];
-  if (chunk === undefined) throw new Error(`no chunk ${name}`);
-  if (into.has(chunk.file)) return;
-  for (const file of [chunk.file, ...(chunk.css ?? [])]) into.add(file);
-  for (const imported of chunk.imports ?? []) needed(manifest, imported, into);
+interface Area {
+  readonly folder: string;
+  readonly worksOffline?: true;
+  readonly screens: readonly Screen[];
 }
 
 /** What the console itself routes by; its types are checked with a configuration of their own. */
 const ofConsole = async <T>(file: string): Promise<T> => (await import(pathToFileURL(resolve('apps/console/src', file)).href)) as T;
 
-/** Every file that comes before somebody of this role has done anything: the frame, where they arrive, its words, the first steps, the news. */
-export async function firstLoadOf(role: Role, language: string): Promise<ReadonlySet<string>> {
+async function areasOf(role: Role): Promise<{ readonly areas: readonly Area[]; readonly home: string }> {
   const [{ AREAS }, { homeOf, openTo }] = await Promise.all([
     ofConsole<{ AREAS: readonly Area[] }>('areas.ts'),
     ofConsole<{
@@ -43,34 +40,64 @@ export async function firstLoadOf(role: Role, language: string): Promise<Readonl
     }>('shared/app/area.ts'),
   ]);
   const areas = openTo([role], AREAS);
-  const home = homeOf(areas, [role]);
-  const area = areas.find(({ screens }) => screens[0]?.path === home);
-  const [, module = ''] = /import\(['"]([^'"]+)\.js['"]\)/.exec(String(area?.screens[0]?.load)) ?? [];
-  if (area === undefined || module === '') throw new Error(`nobody knows where ${role} arrives`);
-  const screen = relative('apps/console', join(fileOf(area.folder, language), '../..', `${module}.tsx`));
-  const folders = new Set(['app', 'terms', area.folder, screen.split('/')[2]]);
-  const manifest = JSON.parse(readFileSync(join(BUILT, '.vite/manifest.json'), 'utf8')) as Readonly<Record<string, Chunk>>;
-  const preloaded = Object.keys(manifest).filter((key) => ['frame', 'common'].includes(manifest[key]?.name ?? ''));
+  return { areas, home: homeOf(areas, [role]) };
+}
+
+const readBuilt = (file: string): unknown => JSON.parse(readFileSync(join(BUILT, '.vite', file), 'utf8'));
+
+/** The files of the named chunks, with everything that must be there before they run. */
+function filesOf(names: readonly string[]): Set<string> {
+  const manifest = readBuilt('manifest.json') as Readonly<Record<string, Chunk>>;
   const files = new Set<string>();
-  for (const chunk of [
-    ...['index.html', ...preloaded, 'src/alerts/alerts/notice.tsx', screen],
-    ...(area.guide === true ? ['src/shell/guide.tsx'] : []),
-    ...(area.worksOffline === true ? ['src/partners/partner/unsent.tsx'] : []),
-    ...(screen === 'src/countries/world/countries.tsx' ? ['src/countries/world/world-map.tsx'] : []),
-    ...(language === 'sq' ? ['src/shared/app/albanian.ts'] : []),
-    ...[...folders].map((folder) => relative('apps/console', fileOf(String(folder), language))),
-  ])
-    needed(manifest, chunk, files);
+  const add = (chunk: Chunk | undefined): void => {
+    if (chunk === undefined) throw new Error(`a chunk is missing among ${names.join(', ')}`);
+    if (files.has(chunk.file)) return;
+    for (const file of [chunk.file, ...(chunk.css ?? [])]) files.add(file);
+    for (const imported of chunk.imports ?? []) add(manifest[imported]);
+  };
+  for (const name of names) add(Object.values(manifest).find((chunk) => chunk.name === name));
   return files;
+}
+
+/** The chunk of a screen's module, and those of its translations. */
+function chunksOf({ folder }: Area, { path, load, words = [] }: Screen, language: string): string[] {
+  const [, module] = /import\(['"]([^'"]+)\.js['"]\)/.exec(String(load)) ?? [];
+  if (module === undefined) throw new Error(`the module of ${path} is not known`);
+  const source = relative('apps/console/src', join(fileOf(folder, language), '../..', `${module}.tsx`));
+  const chunk = (readBuilt('modules.json') as Readonly<Record<string, string>>)[source];
+  if (chunk === undefined) throw new Error(`${source} is in no chunk`);
+  return [chunk, ...[folder, ...words].map((namespace) => chunkOf(namespace, language))];
+}
+
+/** Every file that comes before somebody of this role has done anything: the frame, where they arrive, and its translations. */
+export async function firstLoadOf(role: Role, language: string): Promise<ReadonlySet<string>> {
+  const { areas, home } = await areasOf(role);
+  const area = areas.find(({ screens }) => screens[0]?.path === home);
+  if (area?.screens[0] === undefined) throw new Error(`nobody knows where ${role} arrives`);
+  return filesOf([
+    ...['index', 'frame', 'common', chunkOf('app', language)],
+    ...chunksOf(area, area.screens[0], language),
+    ...(area.worksOffline === true ? ['unsent'] : []),
+    ...(home === '/countries' ? ['world-map'] : []),
+    ...(language === 'sq' ? ['albanian'] : []),
+  ]);
+}
+
+/** By screen, the scripts that this role fetches for it after the first load. Most screens also use the shared translations. */
+export async function laterScriptsOf(role: Role): Promise<Record<string, string[]>> {
+  const [{ areas }, first] = await Promise.all([areasOf(role), firstLoadOf(role, 'en')]);
+  const scriptsOf = (area: Area, screen: Screen): string[] =>
+    [...filesOf([...chunksOf(area, screen, 'en'), chunkOf('facts', 'en')])].filter((file) => file.endsWith('.js') && !first.has(file));
+  return Object.fromEntries(areas.flatMap((area) => area.screens.map((screen) => [screen.path, scriptsOf(area, screen)])));
 }
 
 /** From then on a phone is given what the console needs without a network (`install.ts`). */
 const INSTALLS_AFTER_MS = 3_000;
 
-/** Files that a page has loaded beside these when it was opened. */
+/** Files beside these that a page loaded before it became idle and began to prefetch. */
 export async function loadedBeside(page: Page, files: ReadonlySet<string>): Promise<string[]> {
-  await page.waitForLoadState('networkidle');
+  const idleAt = await until(() => page.evaluate<number | undefined>("performance.getEntriesByName('prefetch')[0]?.startTime"));
   const loaded = await page.evaluate<string[]>(`performance.getEntriesByType('resource')
-    .filter(({ startTime }) => startTime < ${String(INSTALLS_AFTER_MS)}).map(({ name }) => new URL(name).pathname.slice(1))`);
+    .filter(({ startTime }) => startTime < ${String(Math.min(idleAt, INSTALLS_AFTER_MS))}).map(({ name }) => new URL(name).pathname.slice(1))`);
   return loaded.filter((file) => file.startsWith('assets/') && !files.has(file));
 }

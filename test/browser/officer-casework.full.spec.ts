@@ -59,7 +59,7 @@ describe('an officer’s casework', () => {
       // Nobody was invented yet: she reads what to do first.
       await page.getByRole('main').getByRole('link', { name: 'Register the first return' }).waitFor();
       expect(await page.getByText('These cases are invented').count()).toBe(0);
-      expect((await loadedBeside(page, await firstLoadOf('officer', 'en'))).filter((file) => !file.includes('first-return'))).toEqual([]);
+      expect(await loadedBeside(page, await firstLoadOf('officer', 'en'))).toEqual([]);
       expect(await barriers(page)).toEqual([]);
       await page.getByRole('button', { name: 'Got it' }).click();
       await page.getByRole('main').getByRole('link', { name: 'Register a return' }).click();

@@ -1,6 +1,7 @@
 import { DirectionProvider, MantineProvider } from '@mantine/core';
-import { MutationCache, onlineManager, QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { MutationCache, QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { watchConnection } from '../shared/api/connection.js';
 import { forgetRefused } from '../shared/api/forget-refused.js';
 import { problemOf } from '../shared/api/problem.js';
 import { directionOf } from '../shared/app/direction.js';
@@ -23,9 +24,7 @@ const queries: QueryClient = new QueryClient({
   },
 });
 forgetRefused(queries);
-
-// Opened without a network, the console would take it for granted until it changes.
-onlineManager.setOnline(navigator.onLine);
+watchConnection();
 
 /** The gateway's policy lets in only the style elements that carry the nonce of this page. */
 const nonce = document.querySelector<HTMLElement>('meta[property="csp-nonce"]')?.nonce ?? '';

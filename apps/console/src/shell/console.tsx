@@ -1,3 +1,5 @@
+import { useQueryClient } from '@tanstack/react-query';
+import { isOnline } from '../shared/api/connection.js';
 import { useLiveUpdates } from '../shared/api/live.js';
 import { AREAS } from '../areas.js';
 import i18next from 'i18next';
@@ -6,6 +8,7 @@ import type { ComponentType } from 'react';
 import { Redirect, Route, Switch, useLocation } from 'wouter';
 import { Loading } from '../shared/ui/loading.js';
 import { homeOf, openTo } from '../shared/app/area.js';
+import { askFor, parametersOf } from './prefetch.js';
 import type { ScreenOf } from './prefetch.js';
 import type { Area, ScreenAt } from '../shared/app/area.js';
 import { Boundary } from './error-boundary.js';
@@ -29,7 +32,11 @@ export async function makeReady(screen: ScreenOf): Promise<void> {
 }
 
 function screenAt(screen: ScreenOf): ComponentType {
-  const Later = lazy(() => fetchScreen(screen));
+  const Later = lazy(() => {
+    // The data travels beside the scripts. The menu has already requested it for its own entries.
+    if (screen.menu === undefined) askFor(screen, parametersOf(location.pathname, screen.path));
+    return fetchScreen(screen);
+  });
   return function Here() {
     // Whichever it is, it stays while the screen is open, or everything typed in it would be gone.
     const [Screen] = useState<ComponentType>(() => ready.get(screen.load) ?? Later);
@@ -41,21 +48,26 @@ function screenAt(screen: ScreenOf): ComponentType {
 const screensOf = ({ folder, screens }: Area) => screens.map((screen) => ({ ...screen, Screen: screenAt({ ...screen, folder }) }));
 const WITH_SCREENS = AREAS.map((area) => ({ ...area, screens: screensOf(area) }));
 
-/** After everything that somebody waits for. */
-const SOON_MS = 3_000;
+const IDLE_CHECK_MS = 200;
 
 async function fetchScreens({ folder, screens }: Area): Promise<void> {
-  // A browser may not try again what it could not fetch once.
-  if (!navigator.onLine) return;
-  for (const screen of screens) await makeReady({ ...screen, folder });
+  performance.mark('prefetch'); // tests count the files before it as the first load
+  await Promise.all(screens.map((screen) => makeReady({ ...screen, folder })));
 }
 
-/** Where people arrive they do most of their work: its other screens are there before they go to them. */
-function useReady(area: Area | undefined): void {
+/** Fetches an area's screens as soon as the open screen has its data. Opening a case then needs only the case's data. */
+function usePrefetch(area: Area | undefined): void {
+  const queries = useQueryClient();
   useEffect(() => {
-    const soon = setTimeout(() => void (area && fetchScreens(area).catch(() => undefined)), SOON_MS);
-    return () => clearTimeout(soon);
-  }, [area]);
+    if (area === undefined) return undefined;
+    const timer = setInterval(() => {
+      // A browser may not try again what it could not fetch once.
+      if (!isOnline() || queries.isFetching({ predicate: ({ state }) => state.data === undefined }) > 0) return;
+      clearInterval(timer);
+      fetchScreens(area).catch(() => undefined);
+    }, IDLE_CHECK_MS);
+    return () => clearInterval(timer);
+  }, [area, queries]);
 }
 
 /** The screens of those areas that this person's roles open. */
@@ -66,7 +78,7 @@ export function Console() {
   const areas = openTo(roles, WITH_SCREENS);
   const screens = areas.flatMap((area) => area.screens);
   const home = homeOf(areas, roles);
-  useReady(areas.find((area) => area.screens[0]?.path === home));
+  usePrefetch(areas.find((area) => area.screens.some((screen) => parametersOf(path, screen.path) !== undefined)));
   const hasMechanism = useHasMechanism(areas.some(({ needsMechanism }) => needsMechanism));
   if (path === '/signed-in') return <SignInPopup />;
   return (

@@ -1,20 +1,11 @@
 import { Alert, Text } from '@mantine/core';
-import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
-
-function watch(changed: () => void): () => void {
-  addEventListener('online', changed);
-  addEventListener('offline', changed);
-  return () => {
-    removeEventListener('online', changed);
-    removeEventListener('offline', changed);
-  };
-}
+import { useIsOnline } from '../shared/api/connection.js';
 
 /** Says that there is no network, and that nothing typed is lost by it; and wherever the page is scrolled to, that news does not arrive. */
 export function Offline({ isLive = true }: { readonly isLive?: boolean }) {
   const { t } = useTranslation();
-  const isOnline = useSyncExternalStore(watch, () => navigator.onLine);
+  const isOnline = useIsOnline();
   return (
     <>
       <div role="status" className="not-live not-on-paper">

@@ -6,7 +6,7 @@ import type { ScreenAt } from '../shared/app/area.js';
 import { catalogueOf, preferred } from '../shared/app/catalogues.js';
 
 /** What stands in an address where a screen's path has names; nothing where it is not that screen's. */
-function parametersOf(address: string, path: string): Record<string, string> | undefined {
+export function parametersOf(address: string, path: string): Record<string, string> | undefined {
   const [parts, names] = [address.split('/'), path.split('/')];
   const isNamed = (name: string | undefined) => name?.startsWith(':') === true;
   if (parts.length !== names.length || names.some((name, at) => !isNamed(name) && name !== parts[at])) return undefined;

@@ -1,6 +1,7 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { useIsOnline } from '../shared/api/connection.js';
 import { problemOf } from '../shared/api/problem.js';
 import { countUnsent } from '../shared/ui/encrypted-storage.js';
 import { ProblemNotice } from '../shared/ui/problem-notice.js';
@@ -26,6 +27,7 @@ interface Props {
 
 /** Nobody is signed in, or nobody can say who: there is no network, or no answer. */
 export function SignInRequired({ because, askAgain }: Props) {
+  const isOnline = useIsOnline();
   if (problemOf(because)?.status === 401)
     return (
       <Welcome>
@@ -34,7 +36,7 @@ export function SignInRequired({ because, askAgain }: Props) {
     );
   return (
     <Stack component="main" p="md" gap="md">
-      {navigator.onLine ? <ProblemNotice error={because} retry={askAgain} /> : <Offline />}
+      {isOnline ? <ProblemNotice error={because} retry={askAgain} /> : <Offline />}
       <Unsent />
     </Stack>
   );

@@ -1,6 +1,7 @@
 import { Alert, Anchor, Button, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnline } from '../../shared/api/connection.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { AsRead } from './as-read.js';
@@ -44,7 +45,7 @@ export function Answer({ request, givingUp, onDone }: Props) {
     if (!isComplete()) return;
     const body = { ...details, coversFrom: from, coversTo: to, conflictOfInterest: false, ...onBehalf };
     await letters.send({ to: 'confirmation', id, requestId, body });
-    if (navigator.onLine) onDone();
+    if (isOnline()) onDone();
   };
   const confirmation = plannedWeeks !== null && (
     <>

@@ -1,3 +1,5 @@
+import BUNDLES from 'virtual:catalogues';
+
 /** Each in its own name, as people look for it. */
 export const LANGUAGES = {
   en: 'English',
@@ -27,16 +29,6 @@ export function keepLanguage(language: Language): void {
   settings.setItem(KEPT, language);
 }
 
-interface Catalogue {
-  readonly default: Record<string, string>;
-}
-/** By path: the catalogues beside the screens, and those of the vocabulary, which the pages of services use too. */
-const CATALOGUES = Object.entries(
-  import.meta.glob<Catalogue>(['/src/*/*/strings/*.json', '../../../../../libs/contracts/src/vocabulary/strings/*/*.json']),
-);
-
-/** Fetches a namespace: the name of a feature folder in any layer, or of a folder of the vocabulary. */
+/** Fetches the bundle that holds a namespace: the name of a feature folder in any layer, or of a folder of the vocabulary. */
 export const catalogueOf = (name: string, language: string) =>
-  CATALOGUES.find(
-    ([path]) => path.endsWith(`/${name}/strings/${language}.json`) || path.endsWith(`/strings/${name}/${language}.json`),
-  )?.[1]();
+  BUNDLES.find(({ namespaces }) => namespaces.includes(name))?.load[language]?.();

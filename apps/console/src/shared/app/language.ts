@@ -1,6 +1,8 @@
 import i18next from 'i18next';
 import type { BackendModule } from 'i18next';
 import { initReactI18next } from 'react-i18next';
+import type { Bundle } from 'virtual:catalogues';
+import { whenOnline } from '../api/connection.js';
 import { catalogueOf, keepLanguage, preferred } from './catalogues.js';
 import type { Language } from './catalogues.js';
 import { directionOf } from './direction.js';
@@ -22,8 +24,7 @@ const LONGEST_WAIT_MS = 32_000;
 
 /** Whenever there is a network again, or a little later each time. */
 async function anotherTry(waitMs: number): Promise<void> {
-  const online = navigator.onLine || new Promise((resolve) => addEventListener('online', resolve, { once: true }));
-  await Promise.all([online, new Promise((resolve) => setTimeout(resolve, waitMs))]);
+  await Promise.all([whenOnline(), new Promise((resolve) => setTimeout(resolve, waitMs))]);
 }
 
 /** A browser remembers that a module did not arrive, and asks for its address no more: the next try goes to another one. */
@@ -33,7 +34,7 @@ function elsewhere(error: unknown, tries: number): string | undefined {
 }
 
 /** i18next asks once: a catalogue that was lost on the way would leave the page without words until it is loaded anew. */
-async function fetchCatalogue(folder: string, language: string): Promise<Record<string, string>> {
+async function fetchCatalogue(folder: string, language: string): Promise<Bundle> {
   const first = catalogueOf(folder, language);
   if (first === undefined) throw new Error(`no catalogue ${folder} in ${language}`);
   let catalogue = first;
@@ -55,7 +56,12 @@ const folders: BackendModule = {
   init: () => undefined,
   read: (language, namespace, answer) => {
     Promise.all([fetchCatalogue(namespace, language), language === 'sq' && taughtAlbanian()]).then(
-      ([strings]) => answer(null, strings),
+      ([bundle]) => {
+        // The bundle's other namespaces are ready too, so no part of the screen suspends for them.
+        for (const [name, strings] of Object.entries(bundle))
+          if (name !== namespace && !i18next.hasResourceBundle(language, name)) i18next.addResourceBundle(language, name, strings);
+        answer(null, bundle[namespace]);
+      },
       (error: unknown) => answer(error as Error, null),
     );
   },
