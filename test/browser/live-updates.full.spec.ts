@@ -265,7 +265,7 @@ describe('what an open page shows', () => {
   });
 
   test('announces the most severe alert first', async () => {
-    const usual = { severity: 'info', code: 'AL-01', reasons: [], escalatedTo: null };
+    const usual = { severity: 'info', code: 'AL-01', reasons: [], escalatedTo: null, caseRef: null, count: 1 };
     let items: object[] = [{ ...usual, alertId: '2' }];
     const page = await consoles.signIn('sara.senior', '/returns');
     await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));

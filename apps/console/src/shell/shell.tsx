@@ -75,6 +75,9 @@ export function Shell({
               Return Safeguard
             </Link>
           </Group>
+          <Beside>
+            <Notice />
+          </Beside>
           <PersonMenu />
         </Group>
       </AppShell.Header>
@@ -108,9 +111,6 @@ export function Shell({
         )}
         {children}
       </AppShell.Main>
-      <Beside>
-        <Notice />
-      </Beside>
       {asked > 0 && (
         <Beside>
           <Palette areas={areas} asked={asked} />

@@ -1,8 +1,5 @@
-import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
-import { caseNumberOf } from '@safeguard/vocabulary/case-number';
-import { referralNumberOf } from '@safeguard/vocabulary/referral';
+import { Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
@@ -14,22 +11,13 @@ import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { AlertDetails } from './alert-details.js';
 import { useAlertTitle } from './alert-title.js';
-import { caseOf } from './alerts-by-case.js';
-import { isAboutReferral, leadsOf } from './alert-links.js';
+import { leadsOf } from './alert-links.js';
+import { CaseLink, Lead } from './case-link.js';
 
 export type Alert = components['schemas']['AlertView'];
 
 const TONES: Readonly<Record<Alert['severity'], Tone>> = { info: 'neutral', warning: 'waiting', high: 'danger', critical: 'critical' };
 const SCREENS = ['dead-letters', 'system', 'record', 'imports', 'packages'] as const;
-
-function Lead({ to, onClick, children }: { readonly to: string | undefined; readonly onClick?: () => void; readonly children: string }) {
-  if (to === undefined) return <Text size="sm">{children}</Text>;
-  return (
-    <Anchor component={Link} href={to} size="sm" onClick={() => onClick?.()}>
-      {children}
-    </Anchor>
-  );
-}
 
 /** What stands behind an alert: the alerts it stands for, its country, and the screens on which the reader acts. */
 function Behind({ alert, onRead }: { readonly alert: Alert; readonly onRead: () => void }) {
@@ -74,6 +62,8 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
     );
   const title = useAlertTitle()(alert);
   const waits = state === 'open' && acknowledgeBy !== null;
+  // Each escalation replaces the missed deadline with a new one.
+  const isEscalated = state === 'open' && escalatedTo !== null;
   const hasGrown = waits && acknowledge.data?.mayAcknowledge === true;
   return (
     <div className="alert">
@@ -91,9 +81,9 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
             <Text size="sm" c="dimmed">
               {t('from', { when: format.time(raisedAt) })}
             </Text>
-            {waits && <Text size="sm">{t('acknowledge-by', { when: format.time(acknowledgeBy) })}</Text>}
+            {waits && !isEscalated && <Text size="sm">{t('acknowledge-by', { when: format.time(acknowledgeBy) })}</Text>}
           </Group>
-          {state === 'open' && escalatedTo !== null && <Text size="sm">{t('escalated')}</Text>}
+          {isEscalated && <Text size="sm">{waits ? t('escalated.until', { when: format.time(acknowledgeBy) }) : t('escalated')}</Text>}
           {acknowledgedOrganisation !== null && !hasGrown && (
             <Text size="sm">{t(state === 'open' ? 'noted' : 'acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
           )}
@@ -117,21 +107,11 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
 /** The alerts of one case, the most severe first, or one alert that concerns no single case. */
 export function AlertCard({ alerts }: { readonly alerts: readonly [Alert, ...Alert[]] }) {
   const { t } = useTranslation('alerts');
-  const { roles } = useMe();
   const [first] = alerts;
-  const caseRef = caseOf(first);
   return (
     <div className="case-alerts" data-tone={TONES[first.severity]}>
       <div>
-        {caseRef === null ? (
-          <Text size="sm">{t(first.count > 1 ? 'several-cases' : 'no-case')}</Text>
-        ) : (
-          <Lead to={leadsOf(first, roles).case}>
-            {isAboutReferral(first)
-              ? t('referral', { reference: referralNumberOf(caseRef) })
-              : t('case', { reference: caseNumberOf(caseRef) })}
-          </Lead>
-        )}
+        <CaseLink alert={first} />
         {alerts.length > 1 && (
           <Text size="xs" c="dimmed">
             {t('of-case', { count: alerts.length })}

@@ -1,18 +1,19 @@
-import { Alert, Anchor } from '@mantine/core';
+import { Alert, Anchor, Group } from '@mantine/core';
+import { Bell } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import type { Alert as Told } from './alert-card.js';
+import type { Alert as NewAlert } from './alert-card.js';
 import { useAlertTitle } from './alert-title.js';
+import { CaseLink } from './case-link.js';
 
-interface Props {
-  readonly alert: Pick<Told, 'code' | 'reasons'>;
+interface PopUpProps {
+  readonly alert: NewAlert;
   readonly page: string;
   readonly close: () => void;
-  readonly closeAll: () => void;
 }
 
-/** What just happened, and the way to it. */
-export default function News({ alert, page, close, closeAll }: Props) {
+/** What just happened, and to which case. */
+export function PopUp({ alert, page, close }: PopUpProps) {
   const { t } = useTranslation(['alerts', 'app']);
   const titleOf = useAlertTitle();
   return (
@@ -24,9 +25,24 @@ export default function News({ alert, page, close, closeAll }: Props) {
       closeButtonLabel={t('app:guide.close')}
       onClose={close}
     >
-      <Anchor component={Link} href={page} size="sm" onClick={closeAll}>
-        {t('notice.open')}
-      </Anchor>
+      <Group gap="0.25rem 1rem">
+        <CaseLink alert={alert} onClick={close} />
+        <Anchor component={Link} href={page} size="sm">
+          {t('notice.open')}
+        </Anchor>
+      </Group>
     </Alert>
+  );
+}
+
+/** Stays in the header until the new alerts have been seen, and covers nothing. */
+export function NewCount({ count, page }: { readonly count: number; readonly page: string }) {
+  const { t } = useTranslation('alerts');
+  const label = t('notice.count', { count });
+  return (
+    <Link href={page} className="new-alerts" aria-label={label} title={label}>
+      <Bell />
+      {count}
+    </Link>
   );
 }

@@ -1,0 +1,82 @@
+import { caseNumberOf } from '@safeguard/contracts';
+import { randomUUID } from 'node:crypto';
+import { until } from '@safeguard/testing';
+import type { Page } from 'playwright-core';
+import { show } from '../browser.js';
+import { saying } from '../hands.js';
+import { checkStep, fitsOnPhone } from '../looking.js';
+import type { Scene } from './support.js';
+
+/** Ids are ordered by time, so each of these is newer than the one before. */
+const alertOf = (number: number, fields: object = {}) => ({
+  ...{ alertId: `z${String(number)}`, caseRef: randomUUID(), code: 'AL-43', severity: 'critical', state: 'open', reasons: [], count: 1 },
+  ...{ raisedAt: '2027-03-01T12:00:00.000Z', country: null, dueAt: null, acknowledgeBy: null, acknowledgedOrganisation: null },
+  ...{ escalatedTo: null, ...fields },
+});
+
+/** Opens a page whose alerts are `items`. */
+async function withAlerts(page: Page, items: readonly object[]): Promise<void> {
+  await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
+  await Promise.all([page.waitForResponse(/\/api\/alerts\?.*limit/), page.reload()]);
+}
+
+export function noticeJourneys(scene: () => Scene): void {
+  test('a pop-up alert names its case, and gives way to a form field or another page without being lost', async () => {
+    const page = await scene().consoles.signIn('sara.senior', '/returns');
+    const items: object[] = [];
+    await withAlerts(page, items);
+    const popUp = page.locator('.news');
+    const count = page.getByRole('link', { name: saying('alerts:notice.count') });
+    const raise = async (): Promise<void> => {
+      const alert = alertOf(items.length);
+      items.push(alert);
+      const link = popUp.getByRole('link', { name: `Case ${caseNumberOf(alert.caseRef)}` });
+      // Returning to the tab reopens the stream, which refetches the alerts.
+      await until(async () => {
+        await page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
+        return link.waitFor({ timeout: 2_000 }).then(
+          () => true,
+          () => false,
+        );
+      });
+      expect(await link.getAttribute('href')).toBe(`/returns/${alert.caseRef}`);
+    };
+    await raise();
+    await checkStep(page, 'pop-up-alert');
+    await fitsOnPhone(page, 'pop-up alert');
+    await page.getByRole('main').locator('input:visible').first().focus();
+    await popUp.waitFor({ state: 'detached' });
+    await raise();
+    await show(page, '/suspensions');
+    await popUp.waitFor({ state: 'detached' });
+    expect(await count.innerText()).toBe('2');
+    await count.click();
+    await count.waitFor({ state: 'detached' });
+  });
+
+  test('an escalated alert calls its deadline a new one', async () => {
+    const page = await scene().consoles.at('mona.monitor', '/alerts');
+    await withAlerts(page, [alertOf(0, { escalatedTo: 'monitor-lead', acknowledgeBy: '2027-03-01T14:00:00.000Z' })]);
+    await page.getByText(saying('alerts:escalated.until')).waitFor();
+    expect(
+      await page
+        .getByText(saying('alerts:escalated'))
+        .or(page.getByText(saying('alerts:acknowledge-by')))
+        .count(),
+    ).toBe(0);
+    await page.context().close();
+  });
+
+  test('“No connection” appears only while the server cannot be reached, whatever the browser’s flag says', async () => {
+    const page = await scene().consoles.signIn('olga.officer', '/returns');
+    await page.addInitScript("Object.defineProperty(navigator, 'onLine', { value: false })");
+    const notice = page.getByText(saying('app:offline.title'));
+    await Promise.all([page.waitForResponse(/\/api\/alerts\?.*limit/), page.reload()]);
+    await show(page, '/suspensions');
+    expect(await notice.count()).toBe(0);
+    await page.context().setOffline(true);
+    await notice.waitFor();
+    await page.context().setOffline(false);
+    await notice.waitFor({ state: 'detached' });
+  });
+}
