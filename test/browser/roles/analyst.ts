@@ -27,10 +27,12 @@ export function analystJourneys(scene: () => Scene): void {
     const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Tunisia' }) });
     const { level } = (await consoles.mesh.get('ana.analyst', '/api/countries/TN')).body as { level: string };
     await row.getByText(saying(`terms:level.${level}`)).waitFor();
-    await page.locator('[data-country="TN"]').focus();
+    // The keyboard enters the map at Albania.
+    await page.locator('[data-country="AL"]').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('Enter');
+    await page.locator('[data-country="AL"]:focus').waitFor();
+    await page.locator('[data-country="TN"]').press('Enter');
     await page.getByRole('heading', { level: 2, name: 'Risk dimensions' }).waitFor();
     await page.locator('nav [aria-current="true"]', { hasText: 'Countries' }).waitFor();
     // Of each figure how old it is, whose it is and under which licence; and when the level was another.
