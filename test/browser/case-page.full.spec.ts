@@ -44,10 +44,8 @@ describe('the case page', () => {
     await findsNothing(page, 'overview', 'light');
 
     await mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts: { realRiskOfHarm: 'yes' } }, 1);
-    await offers(page, 'adverse').click();
-    await group(page, 'adverse')
-      .getByRole('button', { name: saying('terms:SG-01').source.slice(1, -9) })
-      .waitFor();
+    await offers(page, 'refuse').click();
+    await page.getByRole('heading', { level: 1, name: saying('outcome:title.prohibited') }).waitFor();
   });
 
   test('marks unverified documents before approval, then leads from notification to the journey', async () => {

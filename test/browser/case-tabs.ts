@@ -12,3 +12,9 @@ export async function openTab(page: Page, tab: Tab): Promise<void> {
 
 /** The primary button of the overview. */
 export const nextStep = (page: Page): Locator => page.locator('#next-step');
+
+/** Chooses a rare action, such as `withdraw-person`, from the overview's menu. */
+export async function chooseAction(scope: Page | Locator, action: string): Promise<void> {
+  await scope.getByRole('button', { name: 'Other actions' }).click();
+  await scope.locator(`.action-menu [value="${action}"]`).click();
+}

@@ -3,7 +3,7 @@ import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
 import { ReferralsLoader } from '../../apps/demonstration/src/referrals.loader.js';
-import { baselineCase, caseOf, changedByTwo, dayFrom, ready, readyHigh, registered, requestFor } from '../e2e/cases.js';
+import { baselineCase, caseOf, changedByTwo, dayFrom, inState, ready, readyHigh, registered, requestFor } from '../e2e/cases.js';
 import { recordsWithGeneratedDestinations } from '../e2e/ctdc.js';
 import type { Answer, Mesh } from '../e2e/mesh.js';
 import { proposedPublisher } from '../e2e/publishers.js';
@@ -211,6 +211,12 @@ async function referrals(mesh: Mesh): Promise<Examples> {
   return { referral, matched, child, contested, held, decision, draft: draftId };
 }
 
+async function barred(mesh: Mesh): Promise<string> {
+  const caseRef = await registered(mesh, baselineCase(mesh, { facts: { realRiskOfHarm: 'yes' }, without: ['EV-01'] }));
+  await inState(mesh, caseRef, 'blocked');
+  return caseRef;
+}
+
 /** Makes what is not there by itself, around a case that exists: whoever stands by its person is let in. */
 export async function examples(mesh: Mesh, caseRef: string): Promise<Examples> {
   for (const [user, role] of Object.entries(STAND_BY)) {
@@ -233,6 +239,7 @@ export async function examples(mesh: Mesh, caseRef: string): Promise<Examples> {
   const matched = { namesake: await namesake(mesh) };
   return {
     caseRef,
+    barred: await barred(mesh),
     request,
     onBehalf,
     deadLetter: letter,

@@ -1,6 +1,7 @@
 import { SIGNED, until } from '@safeguard/testing';
 import { baselineCase, caseOf, dayFrom, inState, ready, registered } from '../e2e/cases.js';
 import { barriers, ConsoleInBrowser } from './browser.js';
+import { chooseAction } from './case-tabs.js';
 import { saying } from './hands.js';
 import { left } from './support-cases.js';
 
@@ -141,7 +142,7 @@ describe('entries made after the event', () => {
       const refusedFor = async (lacking: string) => {
         const page = await consoles.at('olga.officer', `/returns/${gone}`);
         const other = page.getByRole('region', { name: 'Other actions' });
-        await other.getByLabel('What happened?').selectOption('Close: the person cannot be traced');
+        await chooseAction(other, 'untraceable');
         for (const number of [1, 2, 3, 4]) {
           await other.getByLabel(`Attempt ${number}: when?`).fill(hoursAgo(number));
           await other.getByLabel(`Attempt ${number}: how?`).selectOption('call');

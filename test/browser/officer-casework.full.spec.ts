@@ -6,7 +6,7 @@ import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { firstLoadOf, loadedBeside } from './first-load.js';
 import { choose, saying } from './hands.js';
 import { returnToWindow, tick } from './officer-steps.js';
-import { nextStep, openTab } from './case-tabs.js';
+import { chooseAction, nextStep, openTab } from './case-tabs.js';
 
 const PATIENCE_MS = 300_000;
 /** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
@@ -95,11 +95,11 @@ describe('an officer’s casework', () => {
       // Partners are found by where somebody goes and what they speak.
       const { facts } = await inState(consoles.mesh, new URL(page.url()).pathname.replace('/returns/', ''), 'blocked');
       expect(facts).toMatchObject({ destinationRegion: 'GE-TB', languages: ['sq'], exposedGroup: 'yes', yearsAway: 6 });
-      await page.getByLabel('What happened?').selectOption('withdraw-person');
+      await chooseAction(page, 'withdraw-person');
       // Words that nobody sees any more would hold up whatever she does next.
       await page.getByLabel('Describe what happened and why').fill('She is gone.');
       await page.getByRole('button', { name: 'Cancel' }).click();
-      await page.getByLabel('What happened?').selectOption('withdraw-person');
+      await chooseAction(page, 'withdraw-person');
       expect(await page.getByLabel('Describe what happened and why').inputValue()).toBe('');
       await page.getByLabel('Describe what happened and why').fill(`She told her counsellor that she wants to stay. ${HOSTILE}`);
       await page.getByRole('button', { name: 'Record this event' }).click();

@@ -6,7 +6,7 @@ import { barriers, ConsoleInBrowser, keptBy, show, tracesOf } from './browser.js
 import { catalogueOf } from './catalogue-files.js';
 import { clicksOn, dateTyped, fingerOn, inLongList, keyboardOf, saying } from './hands.js';
 import { returnToWindow, sent, tick } from './officer-steps.js';
-import { nextStep, openTab } from './case-tabs.js';
+import { chooseAction, nextStep, openTab } from './case-tabs.js';
 
 const PATIENCE_MS = 300_000;
 /** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
@@ -336,7 +336,7 @@ describe('from registration to follow-up', () => {
 
     const [diverted, turnedBack] = cases;
     await show(page, `/returns/${diverted!}`);
-    await page.getByLabel('What happened?').selectOption('diverted');
+    await chooseAction(page, 'diverted');
     await page.getByLabel('New place of arrival').fill(HOSTILE);
     await page.getByLabel('New arrival time').fill(`${dayFrom(mesh, 0)}T23:00`);
     await page.getByLabel('Describe what happened and why').fill('The airport was closed because of fog.');
@@ -354,7 +354,7 @@ describe('from registration to follow-up', () => {
     await page.getByText('The airport was closed because of fog.').first().waitFor();
     expect(localTime(at, 'Europe/Tirane')).toEqual({ day: dayFrom(mesh, 0), minute: 23 * 60 });
     await show(page, `/returns/${turnedBack!}`);
-    await page.getByLabel('What happened?').selectOption('turned-back');
+    await chooseAction(page, 'turned-back');
     await page.getByLabel('Describe what happened and why').fill('The airline would not take her on the second flight.');
     await page.getByRole('button', { name: 'Record this event' }).click();
     await page.getByText('The approval is suspended.').waitFor();

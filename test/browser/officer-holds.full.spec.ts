@@ -4,7 +4,7 @@ import { baselineCase, caseOf, dayFrom, inState, ready, registered } from '../e2
 import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { saying } from './hands.js';
 import { sent } from './officer-steps.js';
-import { nextStep, openTab } from './case-tabs.js';
+import { chooseAction, nextStep, openTab } from './case-tabs.js';
 
 const PATIENCE_MS = 300_000;
 /** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
@@ -99,7 +99,7 @@ describe('holds, waivers and families', () => {
     await looked(caseRef, 'fitness', 'holds');
     const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
     const other = page.getByRole('region', { name: 'Other actions' });
-    await other.getByLabel('What happened?').selectOption('mistake');
+    await chooseAction(other, 'mistake');
     const order = await other.getByRole('option', { name: /^Is there any new court order/ }).getAttribute('value');
     // Two looks and the approval: neither the registration nor anything else that is never taken back.
     expect(await other.getByLabel('Which entry?').getByRole('option', { name: /./ }).count()).toBe(3);
@@ -116,7 +116,7 @@ describe('holds, waivers and families', () => {
     const page = await consoles.at('olga.officer', `/returns/${await approved()}`);
     await page.route('**/stop', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
     const other = page.getByRole('region', { name: 'Other actions' });
-    await other.getByLabel('What happened?').selectOption('missing');
+    await chooseAction(other, 'missing');
     await other.getByLabel('Describe what happened and why').fill('Not at the shelter since Monday.');
     await other.getByRole('button', { name: 'Record this event' }).click();
     await other.getByText(/your reasons could not be saved.*Not at the shelter/).waitFor();
@@ -210,7 +210,7 @@ describe('holds, waivers and families', () => {
       await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
       await monitor.getByText(saying('case:stop.done')).waitFor();
       const page = await consoles.at('sara.senior', `/returns/${mother}`);
-      await page.getByLabel('What happened?').selectOption('family');
+      await chooseAction(page, 'family');
       await page.getByLabel('Reference or file number of that return').fill(caseNumberOf(child));
       await page.getByLabel('Describe what happened and why').fill('Mother and daughter, as their papers show.');
       await page.getByRole('button', { name: 'Record this event' }).click();
@@ -254,7 +254,7 @@ describe('holds, waivers and families', () => {
         });
       await Promise.all([inState(mesh, mother, 'awaiting-support'), inState(mesh, sister, 'blocked')]);
       const page = await consoles.at('sara.senior', `/returns/${child}`);
-      await page.getByLabel('What happened?').selectOption('name-parent');
+      await chooseAction(page, 'name-parent');
       const parent = page.getByLabel(saying('case:other.parent'));
       await parent.selectOption(mother);
       expect(await parent.locator('option').allTextContents()).toEqual([
@@ -281,7 +281,7 @@ describe('holds, waivers and families', () => {
         .first()
         .waitFor();
       await openTab(page, 'overview');
-      await page.getByLabel('What happened?').selectOption('untie');
+      await chooseAction(page, 'untie');
       await page.getByLabel(saying('case:other.untie-whom')).selectOption(mother);
       await page.getByLabel(saying('case:other.guardian')).fill('In person, today.');
       await page.getByLabel('Describe what happened and why').fill('The birth certificate is forged, and the child fears her.');

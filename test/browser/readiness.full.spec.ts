@@ -3,8 +3,8 @@ import type { Page } from 'playwright-core';
 import { baselineCase, dayFrom, inState, registered } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
 import { keyboardOf, saying } from './hands.js';
-import { findsNothing } from './looking.js';
-import { openTab } from './case-tabs.js';
+import { checkStep, findsNothing } from './looking.js';
+import { nextStep, openTab } from './case-tabs.js';
 
 /** One harmless figure for each dimension but D3 and D4. They are dated today, so the test does not age. */
 const FIGURES = {
@@ -43,6 +43,9 @@ test('a case waits for the analyst until the checks are recorded and two analyst
   const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
 
   const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+  await nextStep(officer).waitFor();
+  expect(await officer.getByRole('main').innerText()).not.toMatch(/moratorium|advisory/i);
+  await checkStep(officer, 'unchecked-destination');
   const waiting = officer.getByRole('note', { name: 'Waiting for the analyst: Moldova' });
   expect(await waiting.innerText()).toMatch(
     /Armed conflict, Disasters, UNHCR position, Suspension orders, Treaties\s+.*Anti-trafficking response/,

@@ -7,6 +7,7 @@ import type app from './shared/app/strings/en.json';
 import type beside from './cases/beside/strings/en.json';
 import type bulk from './cases/bulk/strings/en.json';
 import type ofCase from './cases/case/strings/en.json';
+import type outcome from './cases/outcome/strings/en.json';
 import type casePage from './cases/case-page/strings/en.json';
 import type dashboard from './cases/dashboard/strings/en.json';
 import type corrections from './cases/corrections/strings/en.json';
@@ -70,6 +71,7 @@ interface Catalogues {
   bulk: typeof bulk;
   case: typeof ofCase;
   'case-page': typeof casePage;
+  outcome: typeof outcome;
   dashboard: typeof dashboard;
   corrections: typeof corrections;
   directory: typeof directory;

@@ -97,7 +97,7 @@ export function participantJourneys(scene: () => Scene): void {
     await openTab(page, 'overview');
     // What others do to the case she has open is told to her, and to nobody who was not let into it.
     await stops(await consoles.at('mona.monitor', `/returns/${other}`));
-    await page.getByText('Not ready for approval.').waitFor();
+    await page.getByText('This return is on hold.').waitFor();
     await endsThePlan(page);
     const ended = page.getByText('The return was withdrawn before departure.').first();
     await ended.waitFor();

@@ -3,6 +3,7 @@ import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
 import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../../e2e/cases.js';
 import { barriers, show } from '../browser.js';
+import { chooseAction } from '../case-tabs.js';
 import { firstLoadOf, loadedBeside } from '../first-load.js';
 import { inLongList, saying } from '../hands.js';
 import { awaitingSupport, PHONE, reports } from './support.js';
@@ -143,7 +144,7 @@ export function partnerJourneys(scene: () => Scene): void {
     const { id } = await requestFor(mesh, client);
     const left = new Date(mesh.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
     const desk = await consoles.at('olga.officer', `/returns/${client}`);
-    await desk.getByLabel('What happened?').selectOption('outside');
+    await chooseAction(desk, 'outside');
     const hour = desk.getByLabel('When did the person leave?');
     const longAgo = desk.getByRole('checkbox', { name: 'I confirm the date' });
     await hour.fill('2024-01-02T10:00');

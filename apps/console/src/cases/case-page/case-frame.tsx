@@ -5,8 +5,10 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { Page } from '../../shared/ui/page.js';
+import { BarNotice } from '../case/bar-notice.js';
 import { tabPath } from '../case/case-tabs.js';
 import type { Tab } from '../case/case-tabs.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useSectionInAddress } from './section-in-address.js';
 import './case-page.css';
 
@@ -29,13 +31,14 @@ export function CaseFrame({ caseRef, children }: { readonly caseRef: string; rea
 }
 
 interface TabsProps {
-  readonly caseRef: string;
+  readonly planned: PlannedReturn;
   readonly tabs: readonly Tab[];
   readonly children: (tab: Tab) => ReactNode;
 }
 
 /** Each tab has its own address, so the tabs are links and the browser's back button works. */
-export function CaseTabs({ caseRef, tabs, children }: TabsProps) {
+export function CaseTabs({ planned, tabs, children }: TabsProps) {
+  const { caseRef } = planned;
   const { t } = useTranslation('case-page');
   const [path] = useLocation();
   const current = tabs.find((tab) => tabPath(caseRef, tab) === path) ?? 'overview';
@@ -48,6 +51,7 @@ export function CaseTabs({ caseRef, tabs, children }: TabsProps) {
           </Link>
         ))}
       </nav>
+      {current !== 'overview' && <BarNotice planned={planned} />}
       <Stack className="case-tab" data-empty={t('tab.empty')}>
         {children(current)}
       </Stack>

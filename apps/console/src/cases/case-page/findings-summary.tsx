@@ -1,18 +1,21 @@
-import { Stack, Text, Title } from '@mantine/core';
+import { Box, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { AdverseFindings } from '../case/adverse-findings.js';
 import { isAdverse, showsAssessmentProgress, listedSafeguards } from '../case/assessment.js';
+import { isProhibited } from '../case/bars.js';
 import { CaseLink } from '../case/case-link.js';
 import { OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { useSafeguardStatus } from '../case/safeguard-status.js';
 import { useHelpInDoubt } from '../case/unconfirmed-support.js';
 
 function Missing({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
   const { caseRef, support } = planned;
   const { inDoubt } = useHelpInDoubt(planned);
+  const { groupOf } = useSafeguardStatus(planned);
   // A safeguard that waits for a partner is counted under support.
-  const count = listedSafeguards(planned).filter((open) => !isAdverse(open) && open.awaits.length === 0).length;
+  const count = listedSafeguards(planned).filter((open) => groupOf(open) === 'missing' && open.awaits.length === 0).length;
   // During the assessment, unknown facts inflate the list of services.
   const unconfirmed = showsAssessmentProgress(planned) ? 0 : new Set([...(support?.uncovered ?? []), ...inDoubt]).size;
   return (
@@ -32,25 +35,34 @@ function Missing({ planned }: { readonly planned: PlannedReturn }) {
   );
 }
 
-/** Adverse findings beside missing paperwork, so that neither is mistaken for the other. After the departure nothing is missing. */
+/** Findings apart from missing paperwork, so that neither is mistaken for the other. A prohibited or departed return lacks no paperwork. */
 export function FindingsSummary({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
   if (planned.review === null || OVER.has(planned.state)) return null;
   const isAgainst = planned.progress.assessment === 'adverse' || planned.openSafeguards.some(isAdverse);
   return (
-    <div className="case-cards">
+    <div className="case-cards stacked">
       <section aria-labelledby="adverse" data-tone={isAgainst ? 'danger' : undefined}>
         <Title order={2} id="adverse" mb="xs">
           {t('adverse.title')}
         </Title>
         <AdverseFindings planned={planned} />
+        {isAgainst && (
+          <Box mt="xs">
+            <CaseLink caseRef={planned.caseRef} tab="review">
+              {t('go.review')}
+            </CaseLink>
+          </Box>
+        )}
       </section>
-      <section aria-labelledby="missing">
-        <Title order={2} id="missing" mb="xs">
-          {t('missing.title')}
-        </Title>
-        <Missing planned={planned} />
-      </section>
+      {!isProhibited(planned) && (
+        <section aria-labelledby="missing">
+          <Title order={2} id="missing" mb="xs">
+            {t('missing.title')}
+          </Title>
+          <Missing planned={planned} />
+        </section>
+      )}
     </div>
   );
 }

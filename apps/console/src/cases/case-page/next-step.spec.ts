@@ -1,15 +1,16 @@
 import { departureStep, stepOf } from './next-step.js';
 
-const BAR = { standing: 'adverse', effect: 'absolute-bar' };
-const FINDING = { standing: 'adverse', effect: 'blocks' };
-const GAP = { standing: 'unanswered', effect: 'absolute-bar' };
+const PENDING_BAR = { standing: 'pending', bar: 'pending' };
+const FINDING = { standing: 'adverse', bar: null };
+const GAP = { standing: 'unanswered', bar: null };
 
 test.each([
   ['safeguard', [GAP], true, 'task'],
   ['safeguard', [GAP], false, 'review'],
   ['safeguard', [FINDING], true, 'task'],
   ['safeguard', [FINDING], false, 'adverse'],
-  ['safeguard', [BAR], true, 'adverse'],
+  ['safeguard', [PENDING_BAR], true, 'task'],
+  ['safeguard', [PENDING_BAR], false, 'outcome'],
   ['halted', [GAP], true, 'stop'],
   ['support', [], true, 'task'],
   ['support', [], false, 'support'],

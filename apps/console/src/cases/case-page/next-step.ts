@@ -9,6 +9,8 @@ export const PLACES = {
   tasks: '/tasks',
   review: '/review',
   adverse: '/review',
+  refuse: '/outcome',
+  outcome: '/outcome',
   support: '/support',
   documents: '/documents',
   check: '/check',
@@ -66,12 +68,10 @@ const TASKS_FIRST: readonly About[] = ['review', 'safeguard', 'other', 'support-
 
 /** The step before approval, or after the departure. `task`: the officer's next task. */
 export function stepOf({ turn, openSafeguards }: Pick<PlannedReturn, 'turn' | 'openSafeguards'>, hasTask: boolean): Step | 'task' {
-  const isOfSafeguards = turn.about === 'safeguard';
-  const adverse = openSafeguards.filter(({ standing }) => standing === 'adverse');
-  // No task can remove a legal bar.
-  if (isOfSafeguards && adverse.some(({ effect }) => effect === 'absolute-bar')) return 'adverse';
   if (hasTask && TASKS_FIRST.includes(turn.about)) return 'task';
-  return isOfSafeguards && adverse.length > 0 ? 'adverse' : BY_TURN[turn.about];
+  if (turn.about !== 'safeguard') return BY_TURN[turn.about];
+  if (openSafeguards.some(({ bar }) => bar !== null)) return 'outcome';
+  return openSafeguards.some(({ standing }) => standing === 'adverse') ? 'adverse' : 'review';
 }
 
 /** What the officer can settle at once, in the order of the work. */

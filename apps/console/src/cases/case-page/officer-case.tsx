@@ -117,7 +117,7 @@ export function Screen() {
             ) : (
               <AsRead planned={current}>
                 {(planned) => (
-                  <CaseTabs caseRef={caseRef} tabs={TABS}>
+                  <CaseTabs planned={planned} tabs={TABS}>
                     {(tab) => (
                       <Suspense fallback={<Loading />}>
                         <TabContent tab={tab} planned={planned} onHandedOver={sayHandedTo} />

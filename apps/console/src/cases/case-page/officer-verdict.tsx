@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
+import { isProhibited } from '../case/bars.js';
 import { CaseVerdict, useTurn } from '../case/case-verdict.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { useIsReferredForProtection } from '../case/referring.js';
 import { useNextTask } from '../tasks/next-task.js';
 import { useTasks } from '../tasks/tasks.js';
 import { departureStep, PLACES, stepOf } from './next-step.js';
@@ -19,9 +21,13 @@ export function OfficerVerdict({ planned }: { readonly planned: PlannedReturn })
   const current = useTurn(planned);
   const task = useNextTask(planned);
   const tasks = useTasks(planned);
+  const isReferred = useIsReferredForProtection(planned);
   const isApproved = current.turn.about === 'approved';
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } }, { enabled: isApproved });
   const to = (step: Step) => ({ label: t(`go.${step}`), href: `/returns/${caseRef}${PLACES[step]}` });
+  // Neither a task nor the end of a stop can remove this bar.
+  if (isProhibited(planned)) return <CaseVerdict planned={planned} next={to('refuse')} />;
+  if (isReferred === true) return <CaseVerdict planned={planned} next={{ ...to('notify'), sentence: t('next.referred') }} />;
   if (isApproved && prospect.data !== undefined) {
     const { step, because } = departureStep(prospect.data, prospect.dataUpdatedAt);
     const own = OWN_SENTENCES.find((each) => each === because);

@@ -1,4 +1,4 @@
-import { Title } from '@mantine/core';
+import { Stack, Title } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Representatives } from '../beside/representatives.js';
@@ -44,37 +44,35 @@ interface Props {
   readonly onHandedOver: (to: string) => void;
 }
 
-/** The officer's first tab: the next step, what holds the case, and who is involved. */
+/** The officer's first tab: the next step and what holds the case, with details and rare actions in a side column. */
 export function Overview({ planned, onHandedOver }: Props) {
+  const { t } = useTranslation('case-page');
   return (
     <>
       <OfficerVerdict planned={planned} />
-      <WaitingForAnalyst planned={planned} />
-      <LinkedCases planned={planned} />
-      <Objections planned={planned} />
-      <SupplyDocuments planned={planned} />
-      <FindingsSummary planned={planned} />
-      <div className="case-cards">
-        <Facts planned={planned} />
-      </div>
-      <div className="case-cards">
-        <ReferralCard planned={planned} />
-      </div>
-      <div className="case-cards">
-        <Identity planned={planned} />
-        <Suspense>
-          <Travellers planned={planned} />
-        </Suspense>
-        <Representatives caseRef={planned.caseRef} />
-      </div>
-      <div className="case-cards">
-        <Responsible planned={planned} onHandedOver={onHandedOver} />
-        <FileNumbers planned={planned} />
-      </div>
-      <div className="case-cards">
-        {/* First in its row: notices of new alerts cover the other corner. */}
-        <Stop planned={planned} />
-        <OtherActions planned={planned} />
+      <div className="case-columns">
+        <Stack>
+          <WaitingForAnalyst planned={planned} />
+          <LinkedCases planned={planned} />
+          <Objections planned={planned} />
+          <SupplyDocuments planned={planned} />
+          <FindingsSummary planned={planned} />
+          <div className="case-cards stacked">
+            <ReferralCard planned={planned} />
+            <Facts planned={planned} />
+            <Stop planned={planned} />
+          </div>
+        </Stack>
+        <aside className="case-details" aria-label={t('details')}>
+          <OtherActions planned={planned} />
+          <Identity planned={planned} />
+          <Suspense>
+            <Travellers planned={planned} />
+          </Suspense>
+          <Representatives caseRef={planned.caseRef} />
+          <Responsible planned={planned} onHandedOver={onHandedOver} />
+          <FileNumbers planned={planned} />
+        </aside>
       </div>
     </>
   );

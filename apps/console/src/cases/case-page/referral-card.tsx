@@ -1,21 +1,21 @@
 import { Button, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { useHasMechanism } from '../../shared/app/mechanisms.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useInWords } from '../../shared/facts/in-words.js';
 import { SummaryRow } from '../case/fact-summary.js';
-import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { useMayRefer } from '../case/referring.js';
 
 /** All that an officer learns of a referral: the hold, and the facts that it filled in. Otherwise, the way to refer the person. */
-export function ReferralCard({ planned: { caseRef, state, halts, facts, fromReferral } }: { readonly planned: PlannedReturn }) {
+export function ReferralCard({ planned }: { readonly planned: PlannedReturn }) {
+  const { caseRef, halts, facts, fromReferral } = planned;
   const { t } = useTranslation('case-page');
   const { nameOf } = useFacts();
   const inWords = useInWords();
   const isHeld = halts.includes('referral');
   const filled = fromReferral?.facts ?? [];
-  const mayRefer = useHasMechanism() && !isHeld && filled.length === 0 && (BEFORE_DEPARTURE.has(state) || state === 'under-review');
+  const mayRefer = useMayRefer(planned);
   if (!isHeld && !mayRefer && filled.length === 0) return null;
   return (
     <section aria-labelledby="referral">

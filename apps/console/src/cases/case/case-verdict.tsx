@@ -1,16 +1,15 @@
-import { Alert, Button, Progress, Stack, Text } from '@mantine/core';
+import { Alert, Anchor, Button, Group, Progress, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { useFacts } from '../../shared/facts/facts.js';
+import { Link } from 'wouter';
 import { useCauses } from '../../shared/reasons/reasons.js';
 import { SuspensionCause } from '../../shared/reasons/suspension-cause.js';
-import { useRules } from '../../shared/rules/rules.js';
-import { comma, useFormat } from '../../shared/ui/format.js';
-import { StatusBadge } from '../../shared/ui/status-badge.js';
-import { useTitles } from '../../shared/ui/titles.js';
+import { useFormat } from '../../shared/ui/format.js';
 import { whenDue } from '../officer/due-on.js';
 import { useProgressText } from '../tasks/progress-text.js';
 import { showsAssessmentProgress } from './assessment.js';
+import { barsOf, isProhibited, outcomePath, useBarWords } from './bars.js';
 import { SectionLink } from './case-link.js';
+import { CaseTurn } from './case-turn.js';
 import { useHelpInDoubt } from './unconfirmed-support.js';
 import { OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -70,82 +69,79 @@ interface Props {
   readonly next?: Next | undefined;
 }
 
-/** Who has to do what. */
-function Turn({ planned: { turn, yourTurn, reasons }, next }: Props) {
-  const { t } = useTranslation(['case', 'case-page', 'officer', 'terms']);
-  const titleOf = useTitles();
-  const { nameOf } = useFacts();
-  const { wordingOf } = useRules();
-  const causeOf = useCauses();
-  const [first = ''] = turn.codes;
-  const step = (): string => {
-    if (turn.about === 'consent') return causeOf(turn.codes.at(-1) ?? '');
-    if (turn.about === 'approved') return t('case-page:next.preparing');
-    return turn.about === 'safeguard' ? titleOf(first) : t(`turn.${turn.about}`, { names: turn.codes.map(nameOf).join(comma()) });
-  };
-  if (next?.standsAlone === true) return <Text>{next.sentence}</Text>;
+type Alarm = 'danger-reported' | 'not-arrived';
+
+/** The verdict in one sentence, and its colour. */
+function useVerdict(planned: PlannedReturn, alarm: Alarm | undefined): { readonly title: string; readonly colour: string } {
+  const { t } = useTranslation('case');
+  const progressText = useProgressText();
+  const { sentenceOf } = useBarWords();
+  const { turn, progress } = planned;
+  const bars = barsOf(planned);
+  if (bars.length > 0) return { title: sentenceOf(bars), colour: isProhibited(planned) ? 'red' : 'yellow' };
+  if (showsAssessmentProgress(planned)) return { title: progressText(progress), colour: 'cyan' };
+  // The state knows nothing of a cooling-off, or of a no on another file.
+  const state = turn.about === 'consent' && planned.state !== 'suspended' ? 'blocked' : planned.state;
+  if (state === 'blocked' && turn.about === 'safeguard')
+    return { title: t(progress.assessment === 'adverse' ? 'answer.adverse' : 'answer.incomplete'), colour: 'yellow' };
+  return { title: t(`answer.${state === 'departed' ? (alarm ?? state) : state}`), colour: COLOURS[state] ?? 'gray' };
+}
+
+function Actions({ planned, next }: Props) {
+  const { t } = useTranslation('case-page');
+  const outcome = outcomePath(planned.caseRef);
+  const linksToBar = barsOf(planned).length > 0 && next?.href !== outcome;
+  if (next === undefined && !linksToBar) return null;
   return (
-    <>
-      <Text>
-        <strong>{t(`terms:who.${turn.whose as 'officer'}`)}:</strong> {next?.sentence ?? step()}
-        {yourTurn && (
-          <>
-            {' '}
-            <StatusBadge tone="info">{t('officer:worklist.your-turn')}</StatusBadge>
-          </>
-        )}
-      </Text>
-      {turn.about === 'other' && (
-        <Text>
-          {reasons
-            .filter((code) => !/^S[GV]-/.test(code))
-            .map(causeOf)
-            .join(' ')}
-        </Text>
+    <Group my={4}>
+      {next !== undefined && (
+        <Button id="next-step" component={SectionLink} href={next.href}>
+          {next.label}
+        </Button>
       )}
-      {turn.about === 'safeguard' && next?.sentence === undefined && <Text>{wordingOf(first, 'remedy', turn.sentence)}</Text>}
-    </>
+      {linksToBar && (
+        <Anchor component={Link} href={outcome} size="sm" c="inherit" underline="always">
+          {t('go.outcome')}
+        </Anchor>
+      )}
+    </Group>
   );
 }
 
 /** The first thing to read: whether this person may be returned, and if not, who must do what by when. */
 export function CaseVerdict({ planned: read, next }: Props) {
   const { t } = useTranslation(['case', 'officer']);
-  const progressText = useProgressText();
   const format = useFormat();
   const causeOf = useCauses();
   const planned = useTurn(read);
-  const { turn, dueOn, progress, approval } = planned;
-  // The state knows nothing of a cooling-off, or of a no on another file.
-  const state = turn.about === 'consent' && planned.state !== 'suspended' ? 'blocked' : planned.state;
+  const { state, turn, dueOn, progress, approval } = planned;
   const alarm = turn.about === 'danger-reported' || turn.about === 'not-arrived' ? turn.about : undefined;
+  const { title, colour } = useVerdict(planned, alarm);
   // The turn of a return that is over says nothing of a halt, and the danger is not over with it.
   const isDangerUnsaid = OVER.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
   const isSignerBarred =
     planned.reasons.includes('separation-of-duties') && approval?.suspendedBecause?.includes('separation-of-duties') !== true;
-  const assessed = showsAssessmentProgress(planned) ? progress : null;
-  const answer = state === 'departed' ? (alarm ?? state) : state;
-  const title = assessed === null ? t(`answer.${answer}`) : progressText(assessed);
-  const usual = assessed === null ? (COLOURS[state] ?? 'gray') : 'cyan';
+  const prohibited = isProhibited(planned);
   return (
     <Alert
-      color={alarm === undefined && !isDangerUnsaid ? usual : 'red'}
-      title={<Text fw={700}>{title}</Text>}
+      color={alarm === undefined && !isDangerUnsaid ? colour : 'red'}
+      title={
+        <Text fw={700} size={prohibited ? 'xl' : 'lg'}>
+          {title}
+        </Text>
+      }
       c="var(--mantine-color-text)"
       variant="outline"
+      {...(prohibited && { className: 'prohibition', 'data-tone': 'danger' })}
     >
       <Stack gap={6}>
-        {assessed !== null && <Progress aria-label={title} value={(100 * assessed.done) / assessed.total} maw={480} />}
+        {showsAssessmentProgress(planned) && <Progress aria-label={title} value={(100 * progress.done) / progress.total} maw={480} />}
         <SuspendedBecause planned={planned} />
-        <Turn planned={planned} next={next} />
+        {next?.standsAlone === true ? <Text>{next.sentence}</Text> : <CaseTurn planned={planned} sentence={next?.sentence} />}
         {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
         {isSignerBarred && <Text>{causeOf('separation-of-duties')}</Text>}
-        {next !== undefined && (
-          <Button id="next-step" component={SectionLink} href={next.href} w="fit-content" my={4}>
-            {next.label}
-          </Button>
-        )}
-        {dueOn !== null && (
+        <Actions planned={planned} next={next} />
+        {dueOn !== null && !prohibited && (
           <Text size="sm" c="dimmed">
             {t(`officer:${whenDue(dueOn)}`, { when: format.day(dueOn) })}
           </Text>

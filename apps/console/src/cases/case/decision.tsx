@@ -10,6 +10,7 @@ import { ProveIdentity } from '../../shared/ui/prove-identity.js';
 import { listedSafeguards } from './assessment.js';
 import { DecisionForm } from './decision-form.js';
 import { FirstSignature } from './first-signature.js';
+import { useSafeguardStatus } from './safeguard-status.js';
 import { useHelpInDoubt, withDoubt } from './unconfirmed-support.js';
 import type { Outlook, PlannedReturn } from './planned-return.js';
 
@@ -25,12 +26,17 @@ const NAMED_AT_MOST = 5;
 function WhyNot({ planned, outlook: { obstacles, step } }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
   const { t } = useTranslation(['case', 'officer']);
   const reasonOf = useReasons();
+  const { lineOf } = useSafeguardStatus(planned);
   if (obstacles.length === 0) return null;
+  const inWords = ({ code, guard }: (typeof obstacles)[number]): string => {
+    const open = planned.openSafeguards.find((each) => each.code === code);
+    return open === undefined ? reasonOf(code, guard) : lineOf(open);
+  };
   const ofSafeguards = obstacles.filter(({ code }) => isOfSafeguards(code));
   const named = ofSafeguards.length > NAMED_AT_MOST ? obstacles.filter(({ code }) => !isOfSafeguards(code)) : obstacles;
   const reasons = [
     ...(named === obstacles ? [] : [t('officer:safeguards.title', { count: listedSafeguards(planned).length })]),
-    ...new Set(named.map(({ code, guard }) => reasonOf(code, guard))),
+    ...new Set(named.map(inWords)),
   ];
   return (
     <div>

@@ -1,4 +1,5 @@
 import { NativeSelect, TextInput } from '@mantine/core';
+import { asAnswer } from '@safeguard/vocabulary/answer-labels';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -104,7 +105,7 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
         <NativeSelect
           {...field}
           value={String(said)}
-          data={[unknown, ...answersWith(fact, said).map((value) => ({ value, label: answerOf(value) }))]}
+          data={[unknown, ...answersWith(fact, said).map((value) => ({ value, label: answerOf(asAnswer(fact, value)) }))]}
           onChange={({ currentTarget }) => say({ [fact]: currentTarget.value })}
         />
       );

@@ -6,32 +6,39 @@ import { useOrganisations } from '../../shared/ui/organisations.js';
 import { StateBadge } from '../../shared/ui/state-badge.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { showsAssessmentProgress } from './assessment.js';
+import { isProhibited } from './bars.js';
 import { SectionLink } from './case-link.js';
 import { BEFORE_DEPARTURE } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
+const LEVEL_TONES = { standard: 'neutral', elevated: 'waiting', high: 'danger', critical: 'critical' } as const;
+
+function Stage({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case-page', 'terms']);
+  if (isProhibited(planned)) return <StatusBadge tone="critical">{t('prohibited')}</StatusBadge>;
+  if (showsAssessmentProgress(planned)) return <StatusBadge tone="info">{t('assessing')}</StatusBadge>;
+  return <StateBadge state={planned.state} name={t(`terms:state.${planned.state}`)} />;
+}
+
 /** What anybody asks first about a case: how it stands, where the person would go and when, and how dangerous that is. */
 export function Headline({ planned, mayStop }: { readonly planned: PlannedReturn; readonly mayStop: boolean }) {
-  const { t } = useTranslation(['case', 'case-page', 'officer', 'terms']);
+  const { t } = useTranslation(['case', 'officer', 'terms']);
   const format = useFormat();
   const { organisation } = useMe();
   const called = useOrganisations();
   const { authority, state, facts, travelWindow, review, externalReferences } = planned;
   const country = facts['destinationCountry'];
-  const isAssessed = showsAssessmentProgress(planned);
   const canBeStopped = BEFORE_DEPARTURE.has(state) || ['under-review', 'departed', 'departed-outside'].includes(state);
   return (
     <Group gap="md">
-      {isAssessed ? (
-        <StatusBadge tone="info">{t('case-page:assessing')}</StatusBadge>
-      ) : (
-        <StateBadge state={state} name={t(`terms:state.${state}`)} />
-      )}
+      <Stage planned={planned} />
       {typeof country === 'string' && country !== 'unknown' && <Text size="sm">{format.country(country)}</Text>}
       {travelWindow !== null && (
         <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
       )}
-      {review !== null && !isAssessed && <Text size="sm">{t(`terms:level.${review.overallLevel}`)}</Text>}
+      {review !== null && !showsAssessmentProgress(planned) && (
+        <StatusBadge tone={LEVEL_TONES[review.overallLevel]}>{t(`terms:level.${review.overallLevel}`)}</StatusBadge>
+      )}
       {authority !== organisation && <Text size="sm">{called(authority)}</Text>}
       {externalReferences.map(({ system, number }) => (
         <Text key={`${system} ${number}`} size="sm">

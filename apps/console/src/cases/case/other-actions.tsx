@@ -14,6 +14,7 @@ import { useKept } from '../../shared/ui/form-state.js';
 import { daysSince } from '../../shared/ui/long-ago.js';
 import { TextForm } from '../../shared/ui/text-form.js';
 import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
+import { ActionMenu } from './action-menu.js';
 import { Attempts } from './attempts.js';
 import { WordsLost } from './hold.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -193,22 +194,14 @@ export function OtherActions({ planned }: { readonly planned: PlannedReturn }) {
     choose(undefined);
   };
   return (
-    <section aria-labelledby="other">
-      <Title order={2} id="other" mb="xs">
-        {t('other.title')}
-      </Title>
+    <section aria-label={t('other.title')}>
       <Stack>
+        <ActionMenu label={t('other.title')} actions={possible.map((value) => ({ value, label: t(`other.${value}`) }))} onChoose={choose} />
         {lost !== undefined && <WordsLost words={lost} />}
         <Family planned={planned} />
-        <NativeSelect
-          label={t('other.what')}
-          maw={560}
-          value={chosen ?? ''}
-          data={[{ value: '', label: '' }, ...possible.map((value) => ({ value, label: t(`other.${value}`) }))]}
-          onChange={({ currentTarget: { value } }) => (value === '' ? end() : choose(value as Act))}
-        />
         {chosen !== undefined && (
           <>
+            <Title order={2}>{t(`other.${chosen}`)}</Title>
             <More act={chosen} planned={planned} details={details} tell={tell} />
             {(chosen === 'separation' || chosen === 'name-parent') && <Unread planned={planned} {...read} />}
             <TextForm

@@ -20,7 +20,7 @@ const reasonsOf = ({ safeguards, destination }: components['schemas']['RiskRevie
 });
 
 /** Why safeguards stand, as the last review found. */
-export function useSafeguardReasons({ caseRef, review }: PlannedReturn) {
+export function useSafeguardReasons({ caseRef, review }: PlannedReturn, isWanted = true) {
   const isReader = readsReviews(useMe().roles);
   // What is typed stays where it is while a new review is read.
   const asked = { placeholderData: keepPreviousData };
@@ -28,13 +28,13 @@ export function useSafeguardReasons({ caseRef, review }: PlannedReturn) {
     'get',
     '/api/risk-reviews/{reviewId}',
     { params: { path: { reviewId: review?.reviewId ?? '' } } },
-    { ...asked, enabled: review !== null && isReader, select: reasonsOf },
+    { ...asked, enabled: isWanted && review !== null && isReader, select: reasonsOf },
   );
   const told = api.useQuery(
     'get',
     '/api/returns/{caseRef}/reasons',
     { params: { path: { caseRef } } },
-    { ...asked, enabled: review !== null && !isReader },
+    { ...asked, enabled: isWanted && review !== null && !isReader },
   );
   return isReader ? whole : told;
 }

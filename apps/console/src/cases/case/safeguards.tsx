@@ -1,31 +1,60 @@
-import { Accordion, Group, Text, Title } from '@mantine/core';
+import { Accordion, Button, Group, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isTypedAbout } from '../../shared/ui/form-state.js';
-import { Failed } from '../../shared/ui/loading.js';
+import { Failed, Loading } from '../../shared/ui/loading.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { ReviewExtensions } from '../history/review-extensions.js';
-import { isAdverse, listedSafeguards } from './assessment.js';
+import { listedSafeguards } from './assessment.js';
 import { useSafeguardOptions } from './missing-evidence.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 import { useSafeguardReasons } from './safeguard-reasons.js';
 import { SafeguardDetail } from './safeguard-detail.js';
+import { useSafeguardStatus } from './safeguard-status.js';
+import type { SafeguardGroup } from './safeguard-status.js';
 
-function Heading({ open }: { readonly open: OpenSafeguard }) {
+const GROUPS = ['bars', 'adverse', 'reported', 'missing'] as const;
+/** A longer list of gaps is folded, so that it does not bury the findings. The tasks work through it. */
+const GAPS_SHOWN_AT_MOST = 10;
+
+interface HeadingProps {
+  readonly open: OpenSafeguard;
+  readonly group: SafeguardGroup;
+  readonly status: string;
+}
+
+function Heading({ open, group, status }: HeadingProps) {
   const { t } = useTranslation('terms');
   const titleOf = useTitles();
+  const tones = { bars: open.bar === 'adverse' ? 'critical' : 'waiting', adverse: 'danger', reported: 'waiting' } as const;
   return (
     <Group justify="space-between" gap="xs" pe="sm">
       <Text fw={600}>{titleOf(open.code, open.title)}</Text>
-      {isAdverse(open) ? (
-        <StatusBadge tone="danger">{t(`effect.${open.effect}`)}</StatusBadge>
-      ) : (
+      {group === 'missing' ? (
         <Text size="sm" c="dimmed">
-          {t(`standing.${open.standing}`)} · {t(`who.${open.whose as 'officer'}`)}
+          {status} · {t(`who.${open.whose as 'officer'}`)}
         </Text>
+      ) : (
+        <StatusBadge tone={tones[group]}>{status}</StatusBadge>
       )}
     </Group>
+  );
+}
+
+function Gaps({ count, children }: { readonly count: number; readonly children: ReactNode }) {
+  const { t } = useTranslation('case-page');
+  // Decided once: a form in the list stays in sight when the count changes.
+  const [isShown, show] = useState(count <= GAPS_SHOWN_AT_MOST || location.hash === '#missing');
+  if (isShown) return children;
+  return (
+    <Stack gap="xs" align="flex-start">
+      <Text size="sm">{t('missing.explained')}</Text>
+      <Button variant="default" onClick={() => show(true)}>
+        {t('missing.show', { count })}
+      </Button>
+    </Stack>
   );
 }
 
@@ -36,7 +65,7 @@ function useReviewed({ caseRef, review, openSafeguards }: PlannedReturn): Pick<P
   return review === null && last.caseRef === caseRef && isTypedAbout(caseRef) ? last : { review, openSafeguards };
 }
 
-/** Every open safeguard, adverse findings apart from missing paperwork; opened, it says what it asks, why, and the way to satisfy it. */
+/** Every open safeguard, with findings and reported risks apart from missing paperwork. Each row opens to its reasons and next steps. */
 export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'case-page', 'officer']);
   const reviewed = useReviewed(planned);
@@ -44,12 +73,26 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const openSafeguards = listedSafeguards(reviewed);
   const reasons = useSafeguardReasons(planned);
   const { easiest, query: ways } = useSafeguardOptions(planned);
+  const { groupOf, statusOf } = useSafeguardStatus(planned);
   if (review === null) return null;
+  // Rows would change their group under the pointer.
+  if (reasons.isLoading) return <Loading />;
   const hasLeftCleared = typeof planned.approval?.clearedReviewId === 'string';
-  const groups = [
-    { id: 'adverse', listed: openSafeguards.filter(isAdverse) },
-    { id: 'missing', listed: openSafeguards.filter((open) => !isAdverse(open)) },
-  ] as const;
+  const groups = GROUPS.map((id) => ({ id, listed: openSafeguards.filter((open) => groupOf(open) === id) }));
+  const rowsOf = ({ id, listed }: (typeof groups)[number]) => (
+    <Accordion variant="contained" order={4}>
+      {listed.map((open) => (
+        <Accordion.Item key={open.code} value={open.code}>
+          <Accordion.Control>
+            <Heading open={open} group={id} status={statusOf(open)} />
+          </Accordion.Control>
+          <Accordion.Panel>
+            <SafeguardDetail planned={planned} open={open} reasons={reasons.data} ways={easiest.get(open.code) ?? []} />
+          </Accordion.Panel>
+        </Accordion.Item>
+      ))}
+    </Accordion>
+  );
   return (
     <section aria-labelledby="safeguards">
       <Title order={2} id="safeguards" mb="xs">
@@ -68,18 +111,7 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
               <Title order={3} id={id} mt="sm" mb="xs">
                 {t(`case-page:${id}.title`)}
               </Title>
-              <Accordion variant="contained" order={4}>
-                {listed.map((open) => (
-                  <Accordion.Item key={open.code} value={open.code}>
-                    <Accordion.Control>
-                      <Heading open={open} />
-                    </Accordion.Control>
-                    <Accordion.Panel>
-                      <SafeguardDetail planned={planned} open={open} reasons={reasons.data} ways={easiest.get(open.code) ?? []} />
-                    </Accordion.Panel>
-                  </Accordion.Item>
-                ))}
-              </Accordion>
+              {id === 'missing' ? <Gaps count={listed.length}>{rowsOf({ id, listed })}</Gaps> : rowsOf({ id, listed })}
             </section>
           ),
       )}

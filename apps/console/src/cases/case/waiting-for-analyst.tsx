@@ -2,13 +2,12 @@ import { lazy, Suspense } from 'react';
 import { WORLD } from '../../countries/world/area.js';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
+import { OF_COUNTRY_DATA } from './assessment.js';
 import { OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const WaitingNotice = lazy(async () => ({ default: (await import('../../countries/readiness/waiting-notice.js')).WaitingNotice }));
 
-/** The safeguards that missing country data keeps open. */
-const OF_COUNTRY_DATA = new Set(['SG-11', 'SG-12', 'SG-13', 'SG-14', 'SG-15']);
 /** Progress that leaves the review's outcome unchanged sends no live update. */
 const REFRESHED_EVERY_MS = 60_000;
 

@@ -10,6 +10,7 @@ import { useCase } from '../case-page/case-frame.js';
 import { AdverseFindings } from '../case/adverse-findings.js';
 import { AsRead } from '../case/as-read.js';
 import { listedSafeguards } from '../case/assessment.js';
+import { BarNotice } from '../case/bar-notice.js';
 import { CaseLink } from '../case/case-link.js';
 import type { Tab } from '../case/case-tabs.js';
 import { SuspendedBecause } from '../case/case-verdict.js';
@@ -119,6 +120,7 @@ export function Screen() {
             {(planned) => (
               <>
                 <Headline planned={planned} mayStop />
+                <BarNotice planned={planned} />
                 <SuspendedBecause planned={planned} />
                 <Summary planned={planned} />
                 <section aria-labelledby="decision">

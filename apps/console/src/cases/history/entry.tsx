@@ -13,6 +13,7 @@ import { useAccountName } from './account.js';
 import { CodeTitle } from './code-title.js';
 import { findingOf } from './finding.js';
 import { useKinds } from './kinds.js';
+import { UpdatedAnswers } from './updated-answers.js';
 
 export type Entry = components['schemas']['TimelineEntryDto'];
 
@@ -43,7 +44,7 @@ const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe', 'referral
 
 /** What an entry changed, as far as it can be said in words: the rest is in the record. */
 function useChanges() {
-  const { t, i18n } = useTranslation(['history', 'terms', 'oversight', 'facts', 'corrections']);
+  const { t, i18n } = useTranslation(['history', 'terms', 'oversight', 'facts', 'corrections', 'case-page']);
   const reasonOf = useReasons();
   const causeOf = useCauses();
   const linesOf = useSuspensionCause();
@@ -83,13 +84,14 @@ function useChanges() {
       ...HALTS_BY_ITSELF.filter((cause) => cause === changed['cause']).map(causeOf),
       ...(check === undefined ? [] : [reasonOf(check)]),
       ...(outcome === undefined ? [] : [known(`outcome.${outcome}`) ?? outcome]),
-      ...listOf(changed['services']).map((code) => titleOf(code)),
+      // A provisional request also lists needs that are merely not ruled out.
+      ...(changed['provisional'] === true ? [] : listOf(changed['services'])).map((code) => titleOf(code)),
       ...listOf(changed['kinds']).map((code) => reasonOf(code)),
       ...people.map((who) => accountName(who)),
       ...listOf(changed['corrected']).map((fact) => `${t('corrections:mark')}: ${nameOf(fact)}`),
       ...(changed['identity'] === 'corrected' ? [t('corrections:identity')] : []),
       ...listOf(changed['happenedAgain']).map((fact) => `${t('facts:happenedAgain')}: ${nameOf(fact)}`),
-      ...[...listOf(changed['changed']), ...listOf(changed['asked'])].map((fact) => nameOf(fact)),
+      ...(changed['referredForProtection'] === true ? [t('case-page:referred')] : []),
       ...(parent === undefined ? [] : [t('parent', { reference: caseNumberOf(parent) })]),
       ...(removed === undefined ? [] : [caseNumberOf(removed)]),
       ...(revision === undefined ? [] : [t('revision', { revision })]),
@@ -98,7 +100,7 @@ function useChanges() {
 }
 
 /** Who, when, what it changed, and why. */
-export function EntryDetail({ entry }: { readonly entry: Entry }) {
+export function EntryDetail({ entry, isPrinted = false }: { readonly entry: Entry; readonly isPrinted?: boolean }) {
   const { t } = useTranslation(['history', 'terms', 'case-page']);
   const format = useFormat();
   const changesOf = useChanges();
@@ -113,6 +115,7 @@ export function EntryDetail({ entry }: { readonly entry: Entry }) {
       </Text>
       {typeof onBehalfOf === 'string' && <Text size="sm">{t('case-page:on-behalf', { who: onBehalfOf })}</Text>}
       {changes.length > 0 && <Text size="sm">{changes.join(' · ')}</Text>}
+      <UpdatedAnswers isPrinted={isPrinted} facts={[...listOf(entry.changed['changed']), ...listOf(entry.changed['asked'])]} />
       {reasons !== null && (
         <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
           “{reasons}”

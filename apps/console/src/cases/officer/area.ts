@@ -21,6 +21,7 @@ export const OFFICER: Area = {
       asks: [{ path: '/api/returns/{caseRef}' }, { path: '/api/returns/{caseRef}/tasks' }],
     },
     ...caseScreens(() => import('../case-page/officer-case.js')),
+    { path: '/returns/:caseRef/outcome', load: () => import('../outcome/outcome.js'), ...OF_A_CASE },
     { path: '/returns/:caseRef/check', load: () => import('../check/check.js'), ...OF_A_CASE },
   ],
 };

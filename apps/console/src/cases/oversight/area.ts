@@ -1,5 +1,5 @@
 import type { Area } from '../../shared/app/area.js';
-import { caseScreens } from '../case/case-tabs.js';
+import { caseScreens, OF_A_CASE } from '../case/case-tabs.js';
 import { queryOf } from '../officer/worklist-filter.js';
 
 /** Who watches over a return without deciding it: monitors, and those who stand by the person. */
@@ -19,5 +19,6 @@ export const OVERSIGHT: Area = {
       asks: [{ path: '/api/returns', query: queryOf({ view: 'all' }) }],
     },
     ...caseScreens(() => import('./case.js')),
+    { path: '/returns/:caseRef/outcome', load: () => import('../outcome/outcome.js'), ...OF_A_CASE },
   ],
 };

@@ -172,7 +172,7 @@ export function Screen() {
           <>
             <Headline planned={planned} mayStop={rights.mayStop} />
             <FailedUploads caseRef={caseRef} />
-            <CaseTabs caseRef={caseRef} tabs={TABS.filter((tab) => tab !== 'tasks' || rights.recordsFindings)}>
+            <CaseTabs planned={planned} tabs={TABS.filter((tab) => tab !== 'tasks' || rights.recordsFindings)}>
               {(tab) => {
                 const Content = CONTENT[tab];
                 return (

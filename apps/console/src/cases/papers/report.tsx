@@ -112,7 +112,7 @@ function Everything({ caseRef }: { readonly caseRef: string }) {
                   <Text size="sm" fw={600}>
                     {headingOf(entry)}
                   </Text>
-                  <EntryDetail entry={entry} />
+                  <EntryDetail entry={entry} isPrinted />
                 </List.Item>
               )),
             )}

@@ -6,9 +6,9 @@ import { api } from '../../shared/api/client.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { EvidenceLinks } from '../case/evidence-links.js';
 import { IssuingPartner } from '../case/issuing-partner.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -64,13 +64,7 @@ function AskForm(props: FormProps) {
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
   });
   return (
-    <form
-      aria-label={t('ask.title')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send();
-      }}
-    >
+    <CheckedForm aria-label={t('ask.title')} error={ask.error} onSubmit={send}>
       <Stack maw={480}>
         <Text size="sm">{t('ask.explained')}</Text>
         <TextInput {...field('email')} label={t('ask.email')} type="email" required maxLength={254} autoComplete="off" autoFocus />
@@ -99,7 +93,6 @@ function AskForm(props: FormProps) {
           data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
         />
         <TextInput {...field('dueOn')} label={t('ask.due')} type="date" required />
-        {ask.error !== null && <ProblemNotice error={ask.error} isWrite />}
         <Group>
           <Button type="submit" variant="default" loading={ask.isPending}>
             {t('ask.send')}
@@ -109,7 +102,7 @@ function AskForm(props: FormProps) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

@@ -1,4 +1,5 @@
 import { Anchor, Box, Checkbox, Flex, Radio, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { asAnswer } from '@safeguard/vocabulary/answer-labels';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { useFacts } from '../../shared/facts/facts.js';
@@ -35,7 +36,7 @@ function Choice({ question: { id, values, personRef }, subject, isRequired, erro
     >
       <Flex mt="xs" direction={isShort ? 'row' : 'column'} wrap="wrap" rowGap="xs" columnGap="lg">
         {[...values, 'unknown'].map((value) => (
-          <Radio key={value} value={value} label={answerOf(value)} required={isRequired} />
+          <Radio key={value} value={value} label={answerOf(asAnswer(id, value))} required={isRequired} />
         ))}
       </Flex>
     </Radio.Group>

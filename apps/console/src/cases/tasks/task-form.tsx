@@ -6,9 +6,9 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { fileDocument } from '../../shared/api/send-file.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { ExplainedIn, onlyOne, spokenBy } from '../../shared/ui/explained-in.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { keepFailedUpload } from '../case/failed-uploads.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
@@ -22,7 +22,7 @@ interface Props {
   readonly planned: PlannedReturn;
   readonly task: Task;
   readonly subjectOf: ReturnType<typeof useSubjects>;
-  readonly onSaved: () => void;
+  readonly onSaved: (revision: number) => void;
 }
 
 type Filed = components['schemas']['TaskSavedView']['documents'];
@@ -52,21 +52,21 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
     const isEmpty = task.parts.every((part) => !reader.isFiled(part) && reader.changesIn(part).length === 0);
     setNotice(isEmpty ? 'nothing' : undefined);
     if (isEmpty) return;
-    const { documents } = await save.mutateAsync({
+    const { documents, revision: saved } = await save.mutateAsync({
       params: { path: { caseRef, taskId: task.id }, header: { 'If-Match': `"${String(revision)}"` } },
       body: bodyOf(task, reader, task.parts.some(isConsentForm) ? language : ''),
     });
     if (Object.values(entries.documents).some(({ file }) => file !== null)) await attach.mutateAsync(documents);
     forget();
     if (documents.some(({ evidenceIds }) => evidenceIds.length === 0)) setNotice('not-filed');
-    else onSaved();
+    else onSaved(saved);
   };
   return (
-    <form
+    <CheckedForm
+      error={save.error}
       aria-label={t(`task.${task.id}`, { defaultValue: task.id })}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack>
@@ -89,7 +89,6 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
           </PartFields>
         ))}
         <SuspensionWarning planned={planned} certainty={task.parts.some((part) => reader.changesIn(part).length > 0) ? 'will' : 'may'} />
-        {save.error !== null && <ProblemNotice error={save.error} isWrite />}
         {notice !== undefined && (
           <Alert color="yellow" role="alert">
             {t(`form.${notice}`)}
@@ -104,6 +103,6 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -15,7 +15,7 @@ export function useTaskNotes(caseRef: string, tasks: readonly Task[]): (task: Ta
   const titleOf = useTitles();
   const linkTo = useTaskLink(caseRef);
   const days = tasks.find(({ decisionDays }) => decisionDays !== undefined)?.decisionDays;
-  return ({ status, waitsFor, notBefore, openSafeguards, parts }) => {
+  return ({ status, waitsFor, notBefore, safeguards, openSafeguards, parts }) => {
     if (status === 'done') return [];
     const records = parts.flatMap(({ done, document }) => (done || document?.optional !== false ? [] : document.records));
     const notes: string[] = [];
@@ -23,6 +23,7 @@ export function useTaskNotes(caseRef: string, tasks: readonly Task[]): (task: Ta
       notes.push(t('note.before-consent', { days }));
     if (notBefore === null) notes.push(t('note.decision-time', { days }));
     if (typeof notBefore === 'string') notes.push(t('note.not-before', { days, day: format.day(notBefore) }));
+    if (safeguards.includes('SG-09')) notes.push(t('note.region', { task: linkTo('identification').title }));
     if (waitsFor.length > 0) notes.push(t('note.waits-for', { tasks: waitsFor.map((id) => linkTo(id).title).join(comma()) }));
     if (openSafeguards.length > 0) notes.push(t('note.open', { safeguards: openSafeguards.map((code) => titleOf(code)).join(comma()) }));
     for (const { kind, state } of records)

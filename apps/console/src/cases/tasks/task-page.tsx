@@ -1,19 +1,23 @@
 import { Alert, Anchor, Group, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
-import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useLocation, useParams } from 'wouter';
-import { api } from '../../shared/api/client.js';
+import { Link, useParams } from 'wouter';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
+import { useCase } from '../case-page/case-frame.js';
 import { AsRead } from '../case/as-read.js';
+import { BarNotice } from '../case/bar-notice.js';
+import { barsOf } from '../case/bars.js';
 import { FailedUploads } from '../case/failed-uploads.js';
 import { hasEnded } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { AfterSaving } from './after-saving.js';
+import type { Saved } from './after-saving.js';
 import { AskIssuer } from './ask-issuer.js';
-import { firstOpen, mayFillIn } from './next-task.js';
+import { mayFillIn } from './next-task.js';
 import { useSubjects } from './subjects.js';
 import { TaskForm } from './task-form.js';
 import { TaskProgress } from './task-list.js';
@@ -28,27 +32,22 @@ interface Props {
   readonly planned: PlannedReturn;
   readonly list: List;
   readonly task: Task;
+  readonly onSaved: (saved: Saved) => void;
 }
 
-function OpenTask({ planned, list, task }: Props) {
+function OpenTask({ planned, list, task, onSaved }: Props) {
   const { t } = useTranslation('tasks');
   const { caseRef } = planned;
   const { roles } = useMe();
-  const [, go] = useLocation();
-  const queries = useQueryClient();
   const subjectOf = useSubjects(planned);
-  const linkTo = useTaskLink(caseRef);
   const notes = useTaskNotes(caseRef, list.items)(task);
-  // Saving has fetched the list again; this render still holds the earlier one.
-  const goOn = (): void => {
-    const { queryKey } = api.queryOptions('get', '/api/returns/{caseRef}/tasks', { params: { path: { caseRef } } });
-    const { items } = queries.getQueryData<List>(queryKey) ?? list;
-    const next = firstOpen(items.slice(items.findIndex(({ id }) => id === task.id) + 1), roles);
-    go(next === undefined ? `/returns/${caseRef}` : linkTo(next.id).href);
-  };
+  const passed = list.items.slice(0, list.items.indexOf(task) + 1).map(({ id }) => id);
+  // The form calls the function of the render in which it was submitted, so these are the bars before saving.
+  const goOn = (revision: number): void => onSaved({ revision, passed, barsBefore: barsOf(planned) });
   const isWritable = mayFillIn(task, roles) && !hasEnded(planned.state);
   return (
     <Stack maw={760}>
+      <BarNotice planned={planned} />
       <TaskProgress progress={list.progress} />
       {notes.length > 0 && (
         <Alert color="blue" role="note">
@@ -71,6 +70,8 @@ function OfReturn({ planned, taskId }: { readonly planned: PlannedReturn; readon
   const tasks = useTasks(planned);
   const task = tasks.data?.items.find(({ id }) => id === taskId);
   const { caseRef, state } = planned;
+  const [saved, setSaved] = useState<Saved>();
+  if (saved !== undefined) return <AfterSaving caseRef={caseRef} tasks={tasks.data?.items ?? []} {...saved} />;
   return (
     <>
       <Group>
@@ -84,7 +85,13 @@ function OfReturn({ planned, taskId }: { readonly planned: PlannedReturn; readon
         <Text>{t('not-applicable')}</Text>
       ) : (
         <Loaded query={tasks}>
-          {(list) => (task === undefined ? <Text>{t('not-applicable')}</Text> : <OpenTask planned={planned} list={list} task={task} />)}
+          {(list) =>
+            task === undefined ? (
+              <Text>{t('not-applicable')}</Text>
+            ) : (
+              <OpenTask planned={planned} list={list} task={task} onSaved={setSaved} />
+            )
+          }
         </Loaded>
       )}
     </>
@@ -94,7 +101,7 @@ function OfReturn({ planned, taskId }: { readonly planned: PlannedReturn; readon
 /** The form of one task. */
 export function Screen() {
   const { caseRef = '', taskId = '' } = useParams();
-  const found = api.useQuery('get', '/api/returns/{caseRef}', { params: { path: { caseRef } } });
+  const found = useCase(caseRef);
   return (
     <Page key={taskId} title={useTaskLink(caseRef)(taskId).title}>
       <Loaded query={found}>

@@ -31,7 +31,7 @@ function knownFrom(planned: PlannedReturn, persons: readonly Record<string, unkn
     language: (facts['languages'] as readonly string[] | undefined)?.[0],
     exploitationTypes: facts['exploitationTypes'],
     places: facts['traffickingPlaces'],
-    urgency: facts['detained'] === 'yes' ? ['removal-planned', 'detained'] : ['removal-planned'],
+    urgency: [...(planned.state === 'refused' ? [] : ['removal-planned']), ...(facts['detained'] === 'yes' ? ['detained'] : [])],
   });
 }
 

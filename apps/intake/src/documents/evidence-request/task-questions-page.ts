@@ -1,4 +1,4 @@
-import { wordsIn } from '@safeguard/contracts';
+import { asAnswer, wordsIn } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html, Language } from '@safeguard/pages';
 import type { Question } from '../../registration/task-form/questions.js';
@@ -39,7 +39,7 @@ export function taskQuestions(
   return questions.map((question) => {
     const { id, type, facts, values } = question;
     if (type !== 'checklist') {
-      const answers = values.map((value) => [value, nameOf(`value.${value}`)] as const);
+      const answers = values.map((value) => [value, nameOf(`value.${asAnswer(id, value)}`)] as const);
       return radios(question, wordOf(language, `ask.${id}`) ?? nameOf(id), answers);
     }
     return html`<fieldset>

@@ -1,0 +1,21 @@
+import { Anchor } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { barsOf, isProhibited, outcomePath, useBarWords } from './bars.js';
+import type { PlannedReturn } from './planned-return.js';
+
+/** Keeps a legal bar in sight on the pages that do not show the verdict. */
+export function BarNotice({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case-page');
+  const { sentenceOf } = useBarWords();
+  const bars = barsOf(planned);
+  if (bars.length === 0) return null;
+  return (
+    <p className="bar-notice" role="status" data-tone={isProhibited(planned) ? 'danger' : 'waiting'}>
+      <strong>{sentenceOf(bars)}</strong>
+      <Anchor component={Link} href={outcomePath(planned.caseRef)} inherit c="inherit" underline="always">
+        {t('go.outcome')}
+      </Anchor>
+    </p>
+  );
+}

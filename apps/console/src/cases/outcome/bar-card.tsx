@@ -1,0 +1,55 @@
+import { List, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { Citations } from '../../shared/rules/citations.js';
+import { useRules } from '../../shared/rules/rules.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { useTitles } from '../../shared/ui/titles.js';
+import { useBarWords } from '../case/bars.js';
+import type { OpenSafeguard, PlannedReturn } from '../case/planned-return.js';
+import { useSafeguardReasons } from '../case/safeguard-reasons.js';
+import { useBecause } from '../travellers/who-travels.js';
+
+/** One legal bar: the rule, what is on record, and the law. */
+export function BarCard({ planned, open }: { readonly planned: PlannedReturn; readonly open: OpenSafeguard }) {
+  const { t } = useTranslation('outcome');
+  const format = useFormat();
+  const titleOf = useTitles();
+  const { wordingOf } = useRules();
+  const { groundOf } = useBarWords();
+  const becauseOf = useBecause(planned);
+  const { code, bar, title, source } = open;
+  const reviewed = useSafeguardReasons(planned).data?.safeguards.find((each) => each.code === code);
+  // A bar rests on what was found. What is still unknown or missing would read as a way out of it.
+  const found = (reviewed?.because ?? []).filter(
+    ({ value, evidenceState }) => (value ?? 'unknown') !== 'unknown' || evidenceState === 'adverse',
+  );
+  const onRecord = new Set(
+    found.map(({ evidenceState, ...because }) =>
+      becauseOf(evidenceState === 'adverse' && because.expression.includes('(EV-') ? { ...because, evidenceState } : because),
+    ),
+  );
+  return (
+    <section aria-labelledby={code} data-tone={bar === 'adverse' ? 'danger' : 'waiting'}>
+      <Stack gap="xs">
+        <Title order={2} id={code}>
+          {bar === 'adverse' ? format.first(groundOf(open)) : t('awaited', { ground: groundOf(open) })}
+        </Title>
+        <Text>{wordingOf(code, 'explanation', reviewed?.explanation)}</Text>
+        {onRecord.size > 0 && (
+          <div>
+            <Text fw={600}>{t('on-record')}</Text>
+            <List size="sm">
+              {[...onRecord].map((line) => (
+                <List.Item key={line}>{line}</List.Item>
+              ))}
+            </List>
+          </div>
+        )}
+        <div>
+          <Text fw={600}>{t('law', { rule: titleOf(code, title) })}</Text>
+          <Citations code={code} abbreviated={source} />
+        </div>
+      </Stack>
+    </section>
+  );
+}

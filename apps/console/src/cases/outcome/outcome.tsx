@@ -1,0 +1,82 @@
+import { Anchor, Stack, Text } from '@mantine/core';
+import { caseNumberOf } from '@safeguard/vocabulary/case-number';
+import { useTranslation } from 'react-i18next';
+import { Link, useParams } from 'wouter';
+import { useMe } from '../../shared/app/person.js';
+import { isolated } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { Page } from '../../shared/ui/page.js';
+import { useCase } from '../case-page/case-frame.js';
+import { AsRead } from '../case/as-read.js';
+import { barsOf, isProhibited } from '../case/bars.js';
+import { FailedUploads } from '../case/failed-uploads.js';
+import { Headline } from '../case/headline.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { isAuthority } from '../officer/worklist-filter.js';
+import { BarCard } from './bar-card.js';
+import { AfterRefusal, Refusal, Waiting } from './outcome-actions.js';
+
+type Outcome = 'prohibited' | 'waiting' | 'refused' | 'other';
+
+function outcomeOf(planned: PlannedReturn): Outcome {
+  if (planned.state === 'refused') return 'refused';
+  if (isProhibited(planned)) return 'prohibited';
+  return barsOf(planned).length > 0 ? 'waiting' : 'other';
+}
+
+function Explained({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['outcome', 'case']);
+  const decides = isAuthority(useMe().roles);
+  const outcome = outcomeOf(planned);
+  // Without a review, and once the plan has ended, nothing can be said about bars.
+  if (outcome === 'other') return <Text>{t(planned.state === 'blocked' ? 'none' : `case:answer.${planned.state}`)}</Text>;
+  const bars = planned.openSafeguards.filter(({ bar }) => bar !== null);
+  return (
+    <>
+      {outcome === 'prohibited' && (
+        <p className="bar-notice" data-tone="danger">
+          <strong>{t('prohibited.explained')}</strong>
+        </p>
+      )}
+      {decides && outcome === 'refused' && <AfterRefusal planned={planned} />}
+      <div className="case-columns">
+        <div className="case-cards stacked">
+          {bars.map((open) => (
+            <BarCard key={open.code} planned={planned} open={open} />
+          ))}
+        </div>
+        <Stack>
+          {decides && outcome === 'prohibited' && <Refusal planned={planned} />}
+          {decides && outcome === 'waiting' && <Waiting planned={planned} />}
+        </Stack>
+      </div>
+    </>
+  );
+}
+
+/** What a legal bar means for this return: why, under which law, and what follows. */
+export function Screen() {
+  const { t } = useTranslation('outcome');
+  const { caseRef = '' } = useParams();
+  const found = useCase(caseRef);
+  const outcome = found.data === undefined ? 'other' : outcomeOf(found.data);
+  const back = (
+    <Anchor component={Link} href={`/returns/${caseRef}`}>
+      {t('back', { number: isolated(caseNumberOf(caseRef)) })}
+    </Anchor>
+  );
+  return (
+    // A new outcome takes the focus, as a new page does.
+    <Page key={outcome} title={t(`title.${outcome}`)} actions={back}>
+      <Loaded query={found}>
+        {(current) => (
+          <>
+            <Headline planned={current} mayStop={false} />
+            <FailedUploads caseRef={caseRef} />
+            <AsRead planned={current}>{(planned) => <Explained planned={planned} />}</AsRead>
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,48 @@
+import { Text } from '@mantine/core';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Redirect } from 'wouter';
+import { api } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { barsOf, outcomePath } from '../case/bars.js';
+import type { OpenSafeguard } from '../case/planned-return.js';
+import { firstOpen } from './next-task.js';
+import { useTaskLink } from './tasks.js';
+import type { Task } from './tasks.js';
+
+const ASKED_EVERY_MS = 400;
+/** A late review must not hold up the work. The next page shows a bar as soon as it is known. */
+const WAITED_AT_MOST_MS = 5_000;
+
+export interface Saved {
+  readonly revision: number;
+  /** The tasks up to the saved one. */
+  readonly passed: readonly string[];
+  readonly barsBefore: readonly OpenSafeguard[];
+}
+
+interface Props extends Saved {
+  readonly caseRef: string;
+  readonly tasks: readonly Task[];
+}
+
+/** Waits for the review of a saved task. A new legal bar leads to the outcome page, and anything else to the next task. */
+export function AfterSaving({ caseRef, revision, tasks, passed, barsBefore }: Props) {
+  const { t } = useTranslation('tasks');
+  const { roles } = useMe();
+  const linkTo = useTaskLink(caseRef);
+  const [isLate, setLate] = useState(false);
+  const params = { path: { caseRef } };
+  const { data } = api.useQuery('get', '/api/returns/{caseRef}', { params }, { refetchInterval: ASKED_EVERY_MS });
+  const isReviewed = data !== undefined && data.revision >= revision && data.review !== null;
+  useEffect(() => {
+    const timer = setTimeout(() => setLate(true), WAITED_AT_MOST_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  if (!isReviewed && !isLate) return <Text role="status">{t('form.saved')}</Text>;
+  const isNew = ({ code, bar }: OpenSafeguard): boolean => !barsBefore.some((before) => before.code === code && before.bar === bar);
+  if (isReviewed && barsOf(data).some(isNew)) return <Redirect to={outcomePath(caseRef)} />;
+  const later = tasks.slice(tasks.findLastIndex(({ id }) => passed.includes(id)) + 1);
+  const next = firstOpen(later, roles);
+  return <Redirect to={next === undefined ? `/returns/${caseRef}` : linkTo(next.id).href} />;
+}
