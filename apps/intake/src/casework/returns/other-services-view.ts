@@ -1,3 +1,4 @@
+import { supportCover } from '../../case/projections/support/support-cover.js';
 import type { CaseSnapshot, Review } from '../../case/state/case-snapshot.js';
 import type { DerivedState } from '../../case/state/return-state.js';
 
@@ -9,9 +10,9 @@ export function reviewView(review: Review) {
   return { reviewId, asOf: review.asOf.toISOString(), validUntil: review.validUntil.toISOString(), ...levels, satisfied, notApplicable };
 }
 
-/** What readers see of the support at the destination. */
-export function supportView(request: NonNullable<CaseSnapshot['supportRequest']>, { clearance }: DerivedState) {
+/** What readers see of the support at the destination. After any departure, a confirmation does not expire with its travel dates. */
+export function supportView(request: NonNullable<CaseSnapshot['supportRequest']>, standing: CaseSnapshot, { clearance }: DerivedState) {
   const { supportRequestId, services: required, partnersAsked } = request;
-  const { confirmed, uncovered } = clearance.cover;
+  const { confirmed, uncovered } = standing.departure === null ? clearance.cover : supportCover(standing, standing.departure.departedAt);
   return { supportRequestId, required, confirmed, uncovered, partnersAsked };
 }

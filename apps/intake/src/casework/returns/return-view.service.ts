@@ -195,7 +195,7 @@ function view(
     relatedFiles: detail?.relatedFiles ?? [],
     responsible: own && detail !== undefined ? responsibleOf(detail) : null,
     review: review === null || !isShown('return.review', roles) ? null : reviewView(review),
-    support: supportRequest === null || !isShown('return.support', roles) ? null : supportView(supportRequest, derived),
+    support: supportRequest === null || !isShown('return.support', roles) ? null : supportView(supportRequest, standing, derived),
     approval: approvalView(standing, derived, roles),
   };
 }
