@@ -87,6 +87,7 @@ describe('arrival and follow-up', () => {
     expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
 
     // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
+    await page.getByText(saying('partner:request.details')).click();
     await page.getByText('Withdraw our confirmation').waitFor();
     await mesh.rows(
       'reintegration-partner',
@@ -409,7 +410,7 @@ describe('arrival and follow-up', () => {
       await page.getByLabel('Additional service needed').selectOption(service);
       if (service.startsWith('Trauma')) await page.getByText(saying('case-page:suspends.will')).waitFor();
       await page.getByRole('button', { name: 'Add the service' }).click();
-      await page.locator('[aria-labelledby=support]').getByRole('listitem').filter({ hasText: service }).first().waitFor();
+      await page.locator('[aria-labelledby=support]').getByRole('row').filter({ hasText: service }).first().waitFor();
     }
     expect(await barriers(page)).toEqual([]);
     expect(await page.getByLabel('Additional service needed').innerText()).not.toMatch(/tracing|guardian|Trauma/i);

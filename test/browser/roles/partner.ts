@@ -65,7 +65,7 @@ export function partnerJourneys(scene: () => Scene): void {
     expect(await caseworker.getByLabel('Withdraw our confirmation').count()).toBe(0);
     await inState(consoles.mesh, caseRef, 'ready-for-decision');
     const support = officer.getByRole('region', { name: 'Support at the destination' });
-    await support.getByText('Psychosocial counselling: confirmed').waitFor();
+    await support.getByRole('row', { name: /^Psychosocial counselling Confirmed/ }).waitFor();
     await support.getByRole('button', { name: 'Partner matching' }).click();
     await support
       .getByText(/: confirmed support/)
