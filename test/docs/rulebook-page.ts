@@ -1,4 +1,5 @@
 import { DESTINATION_LEVELS, INDIVIDUAL_LEVELS, wordsIn } from '@safeguard/contracts';
+import { citedSources, periodOf } from '../../apps/country-risk/src/rulebook/cited-sources.js';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
 import type { Bibliography, OverlayRules, SafeguardRule } from '../../apps/country-risk/src/rulebook/rulebook-content.js';
 import { table } from './markdown.js';
@@ -7,8 +8,20 @@ const WAIVERS = { none: 'none', L1: 'possible (L1)', 'senior-note': 'none; needs
 
 const code = (condition: string | boolean): string => `\`${String(condition).replaceAll(/\s+/g, ' ').trim()}\``;
 const factsIn = (condition: string | boolean): string[] => String(condition).match(/\bf\.\w+/g) ?? [];
-const cite = (sources: SafeguardRule['sources']): string =>
-  sources.map(({ instrument, article }) => `${instrument === 'ours' ? 'project policy' : instrument} ${article ?? ''}`.trim()).join('; ');
+
+const { factors, safeguards, levels, bibliography, reading, overlays = {} } = loadRulebook().content;
+const SOURCES = Object.assign({}, bibliography, ...Object.values(overlays).map((each) => each.bibliography)) as Bibliography;
+/** Sources that began to apply before this day are cited without their dates, unless they end. */
+const RECENT = '2026-01-01';
+
+const cite = (citations: SafeguardRule['sources']): string =>
+  citedSources(citations, SOURCES)
+    .map(({ instrument, article = '', from = '', until }, index) => {
+      const period = until === undefined ? periodOf(from < RECENT ? {} : { from }) : periodOf({ until });
+      const notes = [period, citations[index]?.verify === true ? 'verify' : ''].filter(Boolean).map((note) => ` (${note})`);
+      return `${instrument === 'ours' ? 'project policy' : instrument} ${article}`.trim() + notes.join('');
+    })
+    .join('; ');
 
 /** The console's wording; a State's own safeguards have only the rulebook's. */
 const WORDS = wordsIn('en');
@@ -34,17 +47,11 @@ function overlaySection([state, { title, adds = [], strengthens = [], validDays 
 }
 
 export function rulebookPage(): string {
-  const { factors, safeguards, levels, bibliography, overlays = {} } = loadRulebook().content;
   const related = (condition: string): string =>
     safeguards
       .filter(({ applies }) => factsIn(applies).some((fact) => factsIn(condition).includes(fact)))
       .map((rule) => rule.code)
       .join(', ');
-  const sources: Bibliography = Object.assign(
-    {},
-    bibliography,
-    ...Object.values(overlays).map((each) => each.bibliography),
-  ) as Bibliography;
   return `# Rulebook
 
 \`npm run reference\` generates this page from \`apps/country-risk/rulebook\`. **No lawyer has reviewed these rules.** See [how reviews work](../../concepts/risk-review.md) and [how to read the conditions](../../development/rulebook.md#conditions).
@@ -77,7 +84,11 @@ ${table(
 
 ## Safeguards
 
-In conditions, \`own\` means a voluntary return, and \`enforced\` any other. \`mayOwn\` also covers an unknown basis. The [last section](#sources) gives each source's full title.
+The [last section](#sources) gives each source's full title. Conditions use these definitions:
+
+${Object.entries(reading.definitions)
+  .map(([name, condition]) => `- \`${name}\`: ${code(condition)}`)
+  .join('\n')}
 
 ${safeguards.map(safeguardSection).join('\n\n')}
 
@@ -85,11 +96,11 @@ ${Object.entries(overlays).map(overlaySection).join('\n\n')}
 
 ## Sources
 
-Check a source marked "verify" against the original before relying on it.
+Check a source marked "verify" against the original before relying on it. A treaty's date is its general entry into force. Some articles have their own date, shown with the safeguard.
 
 ${table(
-  ['Abbreviation', 'Source', 'Status'],
-  Object.entries(sources).map(([key, { title, verify }]) => [key, title, verify === true ? 'verify' : '']),
+  ['Abbreviation', 'Source', 'Applies', 'Status'],
+  Object.entries(SOURCES).map(([key, source]) => [key, source.title, periodOf(source), source.verify === true ? 'verify' : '']),
 )}
 `;
 }

@@ -5,7 +5,8 @@
 # Change both together: src/person/rules/process-rules.sql.spec.ts fails when they differ.
 #
 # Sources: "project policy" marks a value that no legal instrument sets. CETS is the Council of Europe anti-trafficking convention,
-# ECHR the European Convention on Human Rights, RD the EU Return Directive, ODIHR P1–P7 the OSCE/ODIHR guiding principles on return.
+# ECHR the European Convention on Human Rights, RD the EU Return Directive, RR the Regulation that replaces it,
+# ODIHR P1–P7 the OSCE/ODIHR guiding principles on return.
 
 timers:
   T-01: { what: risk review after submission or revision, after: { hours: 1 }, source: project policy }
@@ -113,6 +114,7 @@ newRisks:
     - kinds: [EV-02]
       risks: { traffickersCanLocate: [yes], debtOutstanding: [yes], gaveInformation: [yes], organisedNetwork: [yes], ostracismRisk: [yes] }
       source: SG-03, SG-04, SG-05, SG-07
+    - { kinds: [EV-34], risks: { traffickersCanLocate: [yes] }, source: 'SG-49, SG-50' }
     - { kinds: [EV-35], risks: *health, source: 'SG-28, SG-29' }
     - { kinds: [EV-18], risks: { <<: [*grave-factors, *without-parent, *forced-return] }, source: project policy }
     # Consent, the child's hearing and the travel plan assumed an accompanying parent.
@@ -142,7 +144,7 @@ guidance:
     nextStep: Obtain the individual risk assessment (EV-01) and record whether there is a real risk of harm.
   SG-02:
     question: Individual risk assessment. Has a qualified assessor assessed the risks for this person and destination, after a confidential interview?
-    sources: ODIHR P1; CETS 16(2); UNP 11; UNG 6; Rantsev
+    sources: ODIHR P1; CETS 16(2); UNP 11; UNG 6; Rantsev; Ararat
     whose: counsellor
     nextStep: Offer a confidential interview and obtain the assessment (EV-01) from a trained assessor.
   SG-03:
@@ -177,9 +179,9 @@ guidance:
     nextStep: Obtain the opinion on prosecution risk (EV-05).
   SG-09:
     question: Safety in the region of return. Is the region of return unknown, the place of recruitment, or the subject of an analyst’s warning?
-    sources: UNHCR IFA; TD&AD; HD
+    sources: CETS 16(1), 16(2); UNHCR IFA; TD&AD; HD
     whose: analyst
-    nextStep: Obtain the regional assessment (EV-06); establish the region of return and whether another is safe and reasonable.
+    nextStep: Obtain the regional assessment (EV-06); establish the region of return and whether another is safe and reasonable. A voluntary return may rest on EV-02, EV-03 and SV-18 instead.
   SG-10:
     question: Effective State protection. Is State protection in doubt, or the anti-trafficking response weak?
     sources: Rantsev; UNHCR 7; ODIHR P1
@@ -207,7 +209,7 @@ guidance:
     nextStep: Obtain EV-06, counsel the person on the advisory (EV-13), write the senior note (EV-34).
   SG-14:
     question: Return moratorium. Has an authority, court or monitor suspended returns to the destination?
-    sources: RD 9; ODIHR P1, P3
+    sources: RD 9 (until 2027-10-16); RR 11 (from 2027-10-17); ODIHR P1, P3
     whose: senior-officer
     nextStep: Wait until the body that ordered the moratorium lifts it.
     ifUnanswered:
@@ -244,21 +246,21 @@ guidance:
     nextStep: Explain the recovery and reflection period in counselling (EV-13), and record the person’s choice (EV-08).
   SG-20:
     question: Asylum and international protection. Does the person wish to seek asylum, have a pending claim or appeal, or hold international protection?
-    sources: RC 33; CETS 40(4); PP 14; EU 11(6); UNHCR 7; GRETA 2020
+    sources: RC 33; CETS 40(4); PP 14; EU 11(6), 11a(2); UNHCR 7; GRETA 2020
     whose: lawyer
     nextStep: Wait for the asylum claim; a person who prefers to leave may end it, advised by a lawyer (EV-09, EV-11).
     ifUnanswered:
       nextStep: Record the asylum status (EV-09), and whether another State has taken over any claim.
   SG-21:
     question: Legal basis and right of appeal. Is an appeal pending or still possible, an interim measure in force, or an enforceable decision missing?
-    sources: ECHR 13, 34; ECHR-P7 1; ICCPR 13; RD 9, 12, 13
+    sources: ECHR 13, 34; ECHR-P7 1; ICCPR 13; RD 9, 12, 13 (until 2027-10-16); RR 5, 11 (from 2027-10-17)
     whose: lawyer
     nextStep: Wait for the appeal, its time limit or the interim measure; record the decision (EV-10).
     ifUnanswered:
-      nextStep: Record the type of return and, for a forced return, the return decision and any appeal (EV-10).
+      nextStep: Record the type of return and any signs of coercion (EV-13). For a forced return, record the return decision and any appeal (EV-10).
   SG-22:
     question: Legal aid and interpretation. Did the person receive legal aid and interpretation before the decision?
-    sources: CETS 12(1), 15(2); EU 12(2); RD 13(4); ODIHR P2
+    sources: CETS 12(1), 15(2); EU 12(2); RD 13(4) (until 2027-10-16); RR (from 2027-10-17); ODIHR P2
     whose: lawyer
     nextStep: Have legal advice given in a language understood (EV-11). An adverse litigation record (EV-10) must be superseded by a later one.
   SG-23:
@@ -268,39 +270,39 @@ guidance:
     nextStep: Have the person counselled alone (EV-13), give time to decide (T-13), record the consent (EV-12).
   SG-24:
     question: Freedom from coercion. Was consent obtained through detention, threats or payment?
-    sources: ODIHR P2; UNP 7; UNG 6; ECHR 5; IOM 2007
+    sources: ODIHR P2; UNP 7; UNG 6; ECHR 5; M.A.; RBPR 4(2); IOM 2007
     whose: counsellor
     nextStep: Have an independent counsellor establish whether the choice is free (EV-13).
   SG-25:
     question: Non-punishment principle. Does the person face charges, fines, a criminal record or an entry ban for compelled acts?
-    sources: CETS 26; EU 8; V.C.L.; RD 11(3); UNP 7
+    sources: CETS 26; EU 8; V.C.L.; RD 11(3) (until 2027-10-16); RR 8 (from 2027-10-17); UNP 7
     whose: lawyer
     nextStep: Have charges, records and the ban reviewed (EV-33), then the senior note (EV-34).
   SG-26:
     question: Residence permit and other alternatives. Were a residence permit and other alternatives to return examined and explained?
-    sources: CETS 14; UNP 11; PP 7; RD 6(4); EU 2004/81 8; ODIHR P3
+    sources: CETS 14; UNP 11; PP 7; RD 6(4) (until 2027-10-16); RR (from 2027-10-17); EU 2004/81 8; ODIHR P3
     whose: senior-officer
     nextStep: Review residence grounds and other solutions and explain them (EV-14).
   SG-27:
     question: Family and private life. Would a partner, child or dependant remain in the host country?
-    sources: ECHR 8; CRC 9, 10; RD 5; Jeunesse
+    sources: ECHR 8; CRC 9, 10; RD 5 (until 2027-10-16); RR 4; Jeunesse
     whose: officer
     nextStep: Have family and private life assessed, children left behind included (EV-15).
   SG-28:
     question: Serious illness and access to treatment. Does the person have a serious illness for which treatment is not accessible at the destination?
-    sources: ECHR 3; Paposhvili; Savran; RD 5, 9
+    sources: ECHR 3; Paposhvili; Savran; C-69/21; RD 5, 9 (until 2027-10-16); RR 11 (from 2027-10-17)
     whose: physician
     nextStep: Establish whether the treatment is available, accessible and affordable for the person (EV-23).
   SG-29:
     question: Fitness to travel. Is the person fit to travel, taking account of any pregnancy or risk of self-harm?
-    sources: ECHR 2, 3; RD 5, 9(2); ODIHR P1
+    sources: ECHR 2, 3; RD 5, 9(2) (until 2027-10-16); RR 11 (from 2027-10-17); ODIHR P1
     whose: physician
     nextStep: Obtain the fitness certificate (EV-17), and EV-35 in case of late pregnancy, self-harm risk or an earlier adverse opinion.
   SG-30:
     question: Best interests of the child. Was a formal best interests determination made for every child who returns, including accompanying children?
-    sources: CRC 3; GC 6, 14, 22, 23; CETS 10(3), 16(7); EU 13, 16; ODIHR P4
+    sources: CRC 3; GC 6, 14, 22, 23; CETS 10(3), 16(7); EU 13, 16; GS; RR 15; ODIHR P4
     whose: guardian
-    nextStep: Have the best interests determined by a panel (EV-18) and record the outcome, for every child who travels.
+    nextStep: Have the best interests determined by a panel (EV-18) and record the outcome, for every child who travels. For a forced return, record whether the return decision weighed them (EV-10).
   SG-31:
     question: Guardianship and the child’s views. Was the child heard, and is there an independent guardian, or a parent with no involvement in the trafficking and no conflict of interest?
     sources: CETS 10(4); CRC 12, 20; EU 14(2), 16(3); ODIHR P4
@@ -308,9 +310,9 @@ guidance:
     nextStep: Have an independent guardian appointed (EV-19) and hear the child (EV-21).
   SG-32:
     question: Care arrangements for the child. Who will take care of an unaccompanied or separated child at the destination?
-    sources: RD 10(2); TQ; CRC 20; GC 6, 22, 23; EU 16(2); ODIHR P4
+    sources: RD 10(2) (until 2027-10-16); RR 17 (from 2027-10-17); TQ; CRC 20; GC 6, 22, 23; EU 16(2); ODIHR P4
     whose: partner
-    nextStep: Have the family assessed (EV-04) and the care arrangement confirmed (EV-20).
+    nextStep: Have the family assessed (EV-04) and the care arrangement confirmed (EV-20). For a forced return, record whether reception was verified before the return decision (EV-10).
   SG-33:
     question: Pre-departure orientation. After a long absence, or without a support network, has the person spoken to the caseworker before travel?
     sources: IOM 2019; ODIHR P5
@@ -328,7 +330,7 @@ guidance:
     nextStep: 'Plan the journey with the partner: route, escort, who meets and when (EV-22).'
   SG-36:
     question: Continuity of care. Will medical treatment continue without interruption?
-    sources: RD 5; ICESCR 12; IOM 2007
+    sources: RD 5 (until 2027-10-16); RR 4; ICESCR 12; IOM 2007
     whose: physician
     nextStep: Secure provider, first appointment, medicine and cost (EV-23). An adverse health assessment (EV-16) must be superseded by a later one.
   SG-37:
@@ -357,13 +359,13 @@ guidance:
     whose: officer
     nextStep: Check the right of entry, and that travel documents do not reveal victim status (EV-28).
   SG-42:
-    question: Non-disclosure to country of origin. Has information about the trafficking been withheld from the country of origin, unless the person consented?
-    sources: CETS 11; PP 6(1); GDPR 9, 49; UNHCR 2005; ODIHR P7
+    question: Non-disclosure to country of origin. Has information about the trafficking and any asylum application been withheld from the country of origin, unless the person consented?
+    sources: CETS 11; PP 6(1); GDPR 9, 49; UNHCR 2005; APR 7(2); ODIHR P7
     whose: data-protection-officer
     nextStep: Check what was disclosed to whom and on which basis (EV-29).
   SG-43:
     question: Post-return monitoring. Has the person decided on post-return monitoring, a safe way to be contacted, and data sharing with the partner?
-    sources: RD 8(6); ODIHR P7; IOM 2019
+    sources: RD 8(6) (until 2027-10-16); RR 12 (from 2027-10-17); ODIHR P7; IOM 2019
     whose: counsellor
     nextStep: Record the choices on sharing, monitoring and a safe way of contact (EV-30).
   SG-44:
@@ -383,3 +385,30 @@ guidance:
     sources: ours; ECHR 3, 4; ODIHR P1, P3
     whose: senior-officer
     nextStep: Refusal is the expected decision. Any other needs EV-01, EV-03, EV-31 and the senior note (EV-34).
+  SG-47:
+    question: Unaccompanied child (forced return to a third country). Is an unaccompanied or separated child to be removed to a third country?
+    sources: RR 3(3), 14(5); CRC 3, 20; ours
+    whose: lawyer
+    nextStep: 'No forced return of the child to a third country: refuse, and look for another durable solution.'
+    ifUnanswered:
+      nextStep: Record the type of return, the person’s age and situation, and their link to the destination (EV-28).
+  SG-48:
+    question: Third country (forced return). Is the person to be removed to a third country?
+    sources: RR 3(3), 4, 14; RC 33; ECHR 3; ours
+    whose: senior-officer
+    nextStep: Establish the person’s link to the destination. For a third country, have detention and onward removal assessed (EV-01), then write the senior note (EV-34).
+  SG-49:
+    question: Region of recruitment (voluntary return). Does the person wish to return to the region of recruitment, where traffickers may be present or able to locate them?
+    sources: CETS 16(1), 16(2); UDHR 13(2); ours
+    whose: senior-officer
+    nextStep: Agree a safety plan (EV-02), then write the senior note (EV-34) on whether it answers the danger.
+  SG-50:
+    question: Danger from the traffickers (forced return). Is the person to be removed to a country where they were exploited, or where traffickers are present or can locate them?
+    sources: CETS 16(2); GRETA 2020; ours
+    whose: senior-officer
+    nextStep: Record where the person was exploited (EV-07), then write the senior note (EV-34) on the danger from the traffickers.
+  SG-51:
+    question: Private life (forced return). Is this a forced return after five years or more abroad?
+    sources: ECHR 8; C-69/21; ours
+    whose: officer
+    nextStep: Weigh the person’s private life in the reasons for the decision.

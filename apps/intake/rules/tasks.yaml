@@ -78,7 +78,7 @@ tasks:
 
   - id: legal
     owner: lawyer
-    safeguards: [SG-08, SG-20, SG-21, SG-22, SG-26, SG-40]
+    safeguards: [SG-08, SG-20, SG-21, SG-22, SG-26, SG-40, SG-47]
     parts:
       - id: legal-advice
         issuer: lawyer
@@ -88,6 +88,10 @@ tasks:
           - { fact: responsibleStateTransfer, when: { asylumStatus: [wishes-to-claim, pending, appeal-pending] } }
           - { fact: returnDecision, when: { returnBasis: [forced] } }
           - { fact: appealStatus, when: { returnBasis: [forced] } }
+          - { fact: ownCountry, when: { returnBasis: [forced], destinationAdmission: [permanent-right, temporary-right] } }
+          - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [yes] } }
+          - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [no, unknown], dependentChildren: [yes] } }
+          - { fact: receptionVerifiedFirst, when: { returnBasis: [forced], isChild: [yes], childSituation: [separated, unaccompanied] } }
           - { fact: proceedings }
           - { fact: remedyStatus }
           - { checklist: legal, facts: [criminalisationRisk, compelledOffences, entryBan, detained, interimMeasure] }
@@ -103,6 +107,7 @@ tasks:
           - { fact: alternativesReviewed }
           - { fact: residenceOption }
           - { checklist: family-here, facts: [familyInHostCountry, soleCarerInHost] }
+          - { fact: newParent, when: { returnBasis: [forced] } }
         records: [{ kind: EV-14, favourableIf: { alternativesReviewed: [yes] } }]
 
   - id: legal-review
@@ -149,6 +154,12 @@ tasks:
           - { fact: networkAtDestination }
           - { fact: witnessProtection }
           - { fact: stateProtection }
+          - fact: onwardRiskAssessed
+            when:
+              returnBasis: [forced]
+              destinationAdmission: [permanent-right, temporary-right]
+              ownCountry: [no, unknown]
+              responsibleStateTransfer: [no, unknown]
           - { fact: realRiskOfHarm, about: everybody }
         records:
           - { kind: EV-01, favourableIf: { realRiskOfHarm: [no] }, adverseIf: { realRiskOfHarm: [yes] }, sets: { assessmentStatus: done } }
@@ -160,7 +171,7 @@ tasks:
     parts:
       - id: safety-plan
         issuer: counsellor
-        ifApplicable: [SG-03, SG-04, SG-05, SG-06, SG-07]
+        ifApplicable: [SG-03, SG-04, SG-05, SG-06, SG-07, SG-49]
         records: [{ kind: EV-02, askOutcome: true }]
       - id: protection
         issuer: assessor
@@ -322,5 +333,5 @@ tasks:
     parts:
       - id: senior-note
         issuer: senior-officer
-        ifApplicable: [SG-10, SG-13, SG-15, SG-25, SG-44, SG-46]
+        ifApplicable: [SG-10, SG-13, SG-15, SG-25, SG-44, SG-46, SG-48, SG-49, SG-50]
         records: [{ kind: EV-34, askOutcome: true }]

@@ -31,6 +31,7 @@ const BASELINE_FACTS: Facts = {
   soleCarerInHost: 'no',
   networkAtDestination: 'yes',
   yearsAway: 2,
+  newParent: 'no',
   travelFitness: 'fit',
   seriousIllness: 'no',
   treatmentOngoing: 'no',

@@ -17,6 +17,7 @@ facts:
   gaveInformation: no
   retrafficked: no
   recruitedInReturnRegion: no
+  traffickingPlaces: [{ country: AD, stage: recruitment }, { country: AD, stage: exploitation }]
   familyInvolved: no
   familySupport: supportive
   honourViolenceRisk: no
@@ -28,6 +29,7 @@ facts:
   soleCarerInHost: no
   networkAtDestination: yes
   yearsAway: 2
+  newParent: no
   travelFitness: fit
   seriousIllness: no
   treatmentOngoing: no

@@ -200,7 +200,7 @@
     overall: high
     factors: [RF-07]
     also: [SG-30, SG-31, SG-32, SG-44]
-    open: { SG-21: unanswered, SG-23: unanswered }
+    open: { SG-21: unanswered, SG-23: unanswered, SG-30: unanswered, SG-32: unanswered }
     services: [SV-12, SV-13, SV-14]
 - id: child-guardian-agreed
   title: Her guardian has signed for her
@@ -228,7 +228,7 @@
     overall: high
     factors: [RF-07]
     also: [SG-30, SG-31, SG-32, SG-44]
-    open: { SG-21: unanswered, SG-23: adverse }
+    open: { SG-21: unanswered, SG-23: adverse, SG-30: unanswered, SG-32: unanswered }
     services: [SV-12, SV-13, SV-14]
 - id: child-choices-unrecorded
   title: Everything is in place for the child but the record of the choices

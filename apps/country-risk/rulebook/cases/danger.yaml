@@ -20,24 +20,40 @@
     also: [SG-03, SG-04, SG-44]
     services: [SV-18]
 - id: danger-recruiters-wait
-  title: Return to the recruiters, who are there; no other region
+  title: Enforced return to the recruiters, who are there; no other region
   why: No paper cures it. Only another region, or their absence, would.
-  facts: { recruitedInReturnRegion: yes, relocationViable: no, traffickersAtDestination: yes }
+  facts:
+    {
+      returnBasis: forced,
+      returnDecision: enforceable,
+      appealStatus: exhausted,
+      recruitedInReturnRegion: yes,
+      relocationViable: no,
+      traffickersAtDestination: yes,
+    }
   expect:
     individual: high
     overall: high
     factors: [RF-01, RF-12]
-    also: [SG-03, SG-44]
+    also: [SG-03, SG-44, SG-50]
     open: { SG-09: adverse }
     services: [SV-18]
 - id: danger-recruiters-may-find
-  title: Return to the region of recruitment, no other region; whether the recruiters can find her nobody asked
-  facts: { recruitedInReturnRegion: yes, relocationViable: no, traffickersCanLocate: unknown }
+  title: Enforced return to the region of recruitment, no other region; whether the recruiters can find her nobody asked
+  facts:
+    {
+      returnBasis: forced,
+      returnDecision: enforceable,
+      appealStatus: exhausted,
+      recruitedInReturnRegion: yes,
+      relocationViable: no,
+      traffickersCanLocate: unknown,
+    }
   expect:
     individual: moderate
     overall: elevated
     factors: [RF-11?, RF-12]
-    also: [SG-03]
+    also: [SG-03, SG-50]
     open: { SG-09: unanswered }
     services: [SV-18]
 - id: danger-family-not-visited

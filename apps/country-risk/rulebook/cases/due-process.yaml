@@ -44,7 +44,7 @@
   expect: { individual: low, overall: standard, open: { SG-20: pending } }
 - id: process-asylum-transfer-said
   title: The destination is said to have taken over the claim, and nothing in writing shows it
-  facts: { asylumStatus: pending, responsibleStateTransfer: yes }
+  facts: { destinationRegion: FR-IDF, destinationAdmission: temporary-right, asylumStatus: pending, responsibleStateTransfer: yes }
   without: [EV-09]
   expect: { individual: low, overall: standard, open: { SG-20: unanswered } }
 - id: process-protected-own

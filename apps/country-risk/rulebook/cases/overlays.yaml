@@ -11,6 +11,16 @@
   state: IT
   facts: { pregnancy: early }
   expect: { individual: low, overall: standard, factors: [RF-25], also: [SG-37], services: [SV-09] }
+- id: italy-father-enforced
+  title: Italy, enforced, a man who lives with his wife and their four-month-old baby
+  state: IT
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, newParent: yes, familyInHostCountry: yes }
+  expect: { individual: low, overall: standard, also: [SG-27], open: { SG-IT-01: adverse } }
+- id: italy-baby-not-asked
+  title: Italy, enforced, and nobody has asked about a baby or a pregnant wife
+  state: IT
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, newParent: unknown }
+  expect: { individual: low, overall: standard, open: { SG-IT-01: unanswered } }
 - id: elsewhere-pregnant-enforced
   title: Enforced by another State, in the third month of pregnancy
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, pregnancy: early }
@@ -32,6 +42,8 @@
     familyAssessment: positive
     careArrangement: confirmed
     receivingGuardian: yes
+    decisionWeighedChild: yes
+    receptionVerifiedFirst: yes
   expect:
     individual: high
     overall: high

@@ -67,6 +67,10 @@
       SG-42: unanswered
       SG-43: unanswered
       SG-44: unanswered
+      SG-47: unanswered
+      SG-48: unanswered
+      SG-50: unanswered
+      SG-51: unanswered
     services: [SV-03, SV-04, SV-06, SV-07, SV-09, SV-10, SV-11, SV-12, SV-13, SV-14, SV-15, SV-17, SV-18, SV-19, SV-20, SV-21]
 - id: silence-basis
   title: Nobody has said whether the person wishes to go; all else is as in the baseline
@@ -116,7 +120,7 @@
     individual: moderate
     overall: elevated
     factors: [RF-08?, RF-09?, RF-10?, RF-11?, RF-12?, RF-14?]
-    also: [SG-03, SG-05, SG-07, SG-09]
+    also: [SG-03, SG-05, SG-07, SG-09, SG-49]
     services: [SV-18]
 - id: silence-age
   title: The age of the person is not known
@@ -187,7 +191,7 @@
   title: The independent counselling is not on record
   why: Without it nobody knows whether she had a safe chance to speak, decided freely, and was advised.
   without: [EV-13]
-  expect: { individual: low, overall: standard, open: { SG-02: unanswered, SG-23: unanswered, SG-24: unanswered } }
+  expect: { individual: low, overall: standard, open: { SG-02: unanswered, SG-21: unanswered, SG-23: unanswered, SG-24: unanswered } }
 - id: paper-alternatives
   title: The review of other solutions is not on record
   without: [EV-14]
@@ -205,7 +209,7 @@
   title: Enforced, and the decision on identification is not on file
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   without: [EV-07]
-  expect: { individual: low, overall: standard, open: { SG-16: unanswered } }
+  expect: { individual: low, overall: standard, also: [SG-50], open: { SG-16: unanswered } }
 - id: paper-reflection
   title: Enforced, and nothing shows that the reflection period is over
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }

@@ -153,8 +153,8 @@
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, asylumStatus: protected }
   expect: { individual: low, overall: standard, open: { SG-20: adverse } }
 - id: SG-20-transfer
-  title: The destination has taken over the claim in writing
-  facts: { asylumStatus: pending, responsibleStateTransfer: yes }
+  title: The responsible State has taken over the claim in writing
+  facts: { destinationRegion: FR-IDF, destinationAdmission: temporary-right, asylumStatus: pending, responsibleStateTransfer: yes }
   expect: { individual: low, overall: standard }
 - id: SG-21-interim
   title: A court has ordered the State to wait
@@ -175,8 +175,9 @@
   expect: { individual: low, overall: standard, open: { SG-21: unanswered, SG-23: unanswered } }
 - id: SG-24-pressure
   title: Signs of coercion
+  why: The return counts as enforced, and there is no return decision.
   facts: { coercionSigns: yes }
-  expect: { individual: low, overall: standard, open: { SG-24: adverse } }
+  expect: { individual: low, overall: standard, open: { SG-21: pending, SG-24: adverse } }
 - id: SG-26-option
   title: Enforced although a residence option is there
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, residenceOption: available }

@@ -46,6 +46,7 @@
       SG-26: pending
       SG-27: unanswered
       SG-40: pending
+      SG-50: unanswered
 - id: V-3
   title: Debt, unpaid wages, one unanswered question
   facts: { debtOutstanding: yes, recruitedInReturnRegion: yes, threatsReceived: unknown, remedyStatus: claim-pending, incomePlan: no }

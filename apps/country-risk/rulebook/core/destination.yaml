@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# See docs/concepts/destinations.md. A dimension takes the worst level of its fresh indicators; no average, no weight.
+# See docs/concepts/destinations.md. A dimension takes the worst level of its indicators; no average, no weight.
 # `cutoffs`: higher-is-worse: a value at or above a bound has that level; higher-is-better: at or above a bound has that
 # level, below the last one it is `below`. `classes`: the publisher's own classes.
 kind: destination
@@ -266,6 +266,8 @@ level:
   - level: moderate
     anyOf: [{ of: all, levels: [high, extreme], atLeast: 1 }, { of: all, levels: [moderate], atLeast: 3 }]
   - { level: low, otherwise: true }
+# A stale figure keeps its dimension at that level or worse until a newer one replaces it. It never makes the dimension known.
+staleIsFloor: true
 # A region note says nothing of a non-return advisory that was entered after it, nor of a smaller place that an analyst has warned of.
 notesSpeakNarrowly: true
 # That a place is not affected says nothing of a crisis that was entered for a smaller place in it, nor of those that nobody looks for.

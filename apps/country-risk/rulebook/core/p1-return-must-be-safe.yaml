@@ -44,6 +44,7 @@ safeguards:
       - { instrument: UNP, article: '11' }
       - { instrument: UNG, article: '6' }
       - { instrument: Rantsev }
+      - { instrument: Ararat }
   - code: SG-03
     title: 'Traffickers near'
     question: 'Are traffickers, or contacts of theirs, at the destination or able to find the person?'
@@ -151,13 +152,16 @@ safeguards:
     explanation: >-
       Returning to the place of recruitment returns a person to the recruiter; an unknown place cannot be assessed at all. A warning holds until an analyst answers it with a later note.
     remedy: >-
-      A region note (EV-06), and either another viable region or traffickers shown to be absent and unable to locate the person.
+      A region note (EV-06), and one of three: a return to a viable region other than that of recruitment; traffickers shown to be absent and unable to locate the person; or, for a return of the person's own wish, a safety plan (EV-02), protection in practice (EV-03) and protection liaison (SV-18).
     effect: blocks
     lift: L1
     applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned) || against('EV-06')
     met: >-
-      ev('EV-06') && (is(f.relocationViable, ['yes']) || (is(f.traffickersAtDestination, ['no']) && is(f.traffickersCanLocate, ['no'])))
+      ev('EV-06') && ((is(f.relocationViable, ['yes']) && is(f.recruitedInReturnRegion, ['no'])) ||
+      (is(f.traffickersAtDestination, ['no']) && is(f.traffickersCanLocate, ['no'])) ||
+      (own && ev('EV-02') && ev('EV-03') && svc('SV-18')))
     sources:
+      - { instrument: CETS, article: '16(1), 16(2)' }
       - { instrument: 'UNHCR IFA' }
       - { instrument: 'TD&AD' }
       - { instrument: HD }
@@ -236,6 +240,7 @@ safeguards:
     met: false
     sources:
       - { instrument: RD, article: '9' }
+      - { instrument: RR, article: '11' }
       - { instrument: ODIHR, article: 'P1, P3' }
   - code: SG-15
     title: 'Profile incomplete'
@@ -253,3 +258,54 @@ safeguards:
     sources:
       - { instrument: ours }
       - { instrument: ODIHR, article: 'P1' }
+  - code: SG-48
+    title: 'Enforced return to a third country'
+    question: 'Is the person to be removed to a third country?'
+    explanation: >-
+      A third country is neither the person's own country or former home, nor the State responsible for the asylum claim. The person may be detained there, or sent on to the country of origin.
+    remedy: >-
+      A risk assessment (EV-01) that covers detention and onward removal, and a senior note that answers this safeguard (EV-34).
+    effect: senior-review
+    lift: senior-note
+    applies: enforced && toThirdCountry
+    met: >-
+      is(f.onwardRiskAssessed, ['yes']) && ev('EV-01') && ev('EV-34')
+    sources:
+      - { instrument: RR, article: '3(3), 4, 14', from: '2026-10-16' }
+      - { instrument: RC, article: '33' }
+      - { instrument: ECHR, article: '3' }
+      - { instrument: ours }
+  - code: SG-49
+    title: 'Own wish, to the region of recruitment'
+    question: 'Does the person wish to return to the region of recruitment, where traffickers may be present or able to locate them?'
+    explanation: >-
+      People may choose to go home, and should not be kept waiting. A senior officer checks that the safety plan answers the danger. A real risk of serious harm still bars the return (SG-01).
+    remedy: >-
+      A safety plan (EV-02) and a senior note that answers this safeguard (EV-34).
+    effect: senior-review
+    lift: senior-note
+    applies: >-
+      mayOwn && maybe(f.recruitedInReturnRegion) && (maybe(f.traffickersAtDestination) || maybe(f.traffickersCanLocate))
+    met: >-
+      ev('EV-02') && ev('EV-34')
+    sources:
+      - { instrument: CETS, article: '16(1), 16(2)' }
+      - { instrument: UDHR, article: '13(2)' }
+      - { instrument: ours }
+  - code: SG-50
+    title: 'Enforced return towards the traffickers'
+    question: 'Is the person to be removed to a country where they were exploited, or where traffickers are present or can locate them?'
+    explanation: >-
+      A country that rates as safe can be dangerous for this person. That also holds for a transfer to the State responsible for an asylum claim.
+    remedy: >-
+      A senior note that answers the danger from the traffickers (EV-34).
+    effect: senior-review
+    lift: senior-note
+    applies: >-
+      enforced && (maybe(f.exploitedAtDestination) || maybe(f.traffickersAtDestination) || maybe(f.traffickersCanLocate))
+    met: >-
+      ev('EV-34')
+    sources:
+      - { instrument: CETS, article: '16(2)' }
+      - { instrument: 'GRETA 2020', verify: true }
+      - { instrument: ours }

@@ -75,17 +75,18 @@ safeguards:
     explanation: >-
       While protection is asked for, nobody is returned to the country of origin; while it is held, nobody is returned there against their wish. Nothing is shared with its authorities.
     remedy: >-
-      A final answer to the claim, its informed end by the person (EV-09, EV-11), or written take-over of the claim by the destination.
+      A final answer to the claim, its informed end by the person (EV-09, EV-11), or its written take-over by the State responsible under the EU asylum rules. An agreement with any other country does not suffice.
     effect: absolute-bar
     lift: none
     applies: >-
-      (may(f.asylumStatus, ['wishes-to-claim', 'pending', 'appeal-pending']) && notshown(f.responsibleStateTransfer)) || (enforced && may(f.asylumStatus, ['protected']))
+      (may(f.asylumStatus, ['wishes-to-claim', 'pending', 'appeal-pending']) && !toResponsibleState) || (enforced && may(f.asylumStatus, ['protected']))
     met: false
     sources:
       - { instrument: RC, article: '33' }
       - { instrument: CETS, article: '40(4)' }
       - { instrument: PP, article: '14' }
       - { instrument: EU, article: '11(6)' }
+      - { instrument: EU, article: '11a(2)', from: '2026-07-15' }
       - { instrument: 'UNHCR 7' }
       - { instrument: 'GRETA 2020' }
   - code: SG-21
@@ -97,6 +98,7 @@ safeguards:
       An enforceable decision, the end of every remedy with suspensive effect, and no interim measure (EV-10).
     effect: absolute-bar
     lift: none
+    # Stricter than article 68(3) of the Asylum Procedure Regulation, under which an appeal does not always suspend removal.
     applies: >-
       enforced && (may(f.appealStatus, ['time-limit-running', 'pending']) || maybe(f.interimMeasure) || may(f.returnDecision, ['none', 'issued', 'suspended', 'annulled']))
     met: false
@@ -105,6 +107,7 @@ safeguards:
       - { instrument: 'ECHR-P7', article: '1' }
       - { instrument: ICCPR, article: '13' }
       - { instrument: RD, article: '9, 12, 13' }
+      - { instrument: RR, article: '5, 11' }
   - code: SG-22
     title: 'Legal aid and interpretation given before the decision'
     question: 'Were legal aid and interpretation given before the decision?'
@@ -121,6 +124,7 @@ safeguards:
       - { instrument: CETS, article: '12(1), 15(2)' }
       - { instrument: EU, article: '12(2)' }
       - { instrument: RD, article: '13(4)' }
+      - { instrument: RR }
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-23
     title: 'Informed consent'
@@ -144,7 +148,7 @@ safeguards:
     title: 'Free choice'
     question: 'Was detention, threat or money used to obtain agreement?'
     explanation: >-
-      Agreement given behind bars or under pressure is not free, and people in detention rarely say so to their guards.
+      Agreement given behind bars or under pressure is not free, and people in detention rarely say so to their guards. Having to stay at a border site or in a transit zone counts as detention. With signs of coercion, the return counts as enforced.
     remedy: >-
       Counselling alone and outside detention staff that finds no sign of coercion (EV-13).
     effect: blocks
@@ -157,6 +161,8 @@ safeguards:
       - { instrument: UNP, article: '7' }
       - { instrument: UNG, article: '6' }
       - { instrument: ECHR, article: '5' }
+      - { instrument: 'M.A.' }
+      - { instrument: RBPR, article: '4(2)' }
       - { instrument: 'IOM 2007' }
   - code: SG-25
     title: 'Non-punishment'
@@ -172,7 +178,8 @@ safeguards:
       ev('EV-33') && ev('EV-34')
     sources:
       - { instrument: CETS, article: '26' }
-      - { instrument: EU, article: '8' }
+      - { instrument: EU, article: '8', verify: true }
       - { instrument: 'V.C.L.' }
       - { instrument: RD, article: '11(3)' }
+      - { instrument: RR, article: '8' }
       - { instrument: UNP, article: '7' }

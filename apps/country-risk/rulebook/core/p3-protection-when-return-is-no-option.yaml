@@ -20,6 +20,7 @@ safeguards:
       - { instrument: UNP, article: '11' }
       - { instrument: PP, article: '7' }
       - { instrument: RD, article: '6(4)' }
+      - { instrument: RR }
       - { instrument: 'EU 2004/81', article: '8' }
       - { instrument: ODIHR, article: 'P3' }
   - code: SG-27
@@ -38,12 +39,13 @@ safeguards:
       - { instrument: ECHR, article: '8' }
       - { instrument: CRC, article: '9, 10' }
       - { instrument: RD, article: '5' }
+      - { instrument: RR, article: '4', from: '2026-10-16' }
       - { instrument: Jeunesse }
   - code: SG-28
     title: 'Serious illness without treatment in reach'
     question: 'Is there a serious illness without treatment in reach?'
     explanation: >-
-      Removal of a seriously ill person to a place without accessible treatment can itself be inhuman treatment.
+      Removal of a seriously ill person to a place without accessible treatment can itself be inhuman treatment. That includes a rapid, significant and permanent increase in pain.
     remedy: >-
       Treatment that exists and that this person can reach and afford (EV-23), or a finding that the illness is not serious (EV-16).
     effect: absolute-bar
@@ -55,6 +57,8 @@ safeguards:
       - { instrument: Paposhvili }
       - { instrument: Savran }
       - { instrument: RD, article: '5, 9' }
+      - { instrument: RR, article: '11' }
+      - { instrument: C-69/21 }
   - code: SG-29
     title: 'Fit to travel, including pregnancy and self-harm risk'
     question: 'Is the person fit to travel, also with regard to pregnancy and self-harm risk?'
@@ -71,4 +75,20 @@ safeguards:
     sources:
       - { instrument: ECHR, article: '2, 3' }
       - { instrument: RD, article: '5, 9(2)' }
+      - { instrument: RR, article: '11' }
       - { instrument: ODIHR, article: 'P1' }
+  - code: SG-51
+    title: 'Private life after a long stay'
+    question: 'Is the return enforced after five years or more abroad?'
+    explanation: >-
+      Work, friendships and care built up over years are private life, also for a person without family here. The five years are this project's threshold.
+    remedy: >-
+      The reasons for the decision must weigh the person's private life. No document replaces that.
+    effect: advisory
+    lift: none
+    applies: enforced && over(f.yearsAway, 4)
+    met: false
+    sources:
+      - { instrument: ECHR, article: '8' }
+      - { instrument: C-69/21 }
+      - { instrument: ours }

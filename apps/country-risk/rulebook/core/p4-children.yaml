@@ -7,20 +7,23 @@ safeguards:
     title: 'Best interests'
     question: 'Was a formal best interests determination made for the child, and for every child travelling along?'
     explanation: >-
-      A decision of this weight about a child needs a formal procedure with a panel, the guardian and the child heard.
+      A decision of this weight about a child needs a formal procedure with a panel, the guardian and the child heard. For an enforced return, the return decision itself must have weighed the child's best interests and family life.
     remedy: >-
-      A determination in favour of return for each child (EV-18). If it is against: refuse (N-09).
+      A determination in favour of return for each child (EV-18). If it is against: refuse (N-09). A return decision that ignored the child must be replaced (EV-10): a later determination does not repair it.
     effect: absolute-bar
     lift: none
+    # Doubt about age means a child (EU 13(2)), although article 16(4) of the Return Regulation allows the opposite after a refused test.
     applies: maybe(f.isChild) || maybe(f.dependentChildren) || against('EV-18')
     # The base rule asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
     met: >-
-      is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18')
+      is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18') && (own || is(f.decisionWeighedChild, ['yes']))
     sources:
       - { instrument: CRC, article: '3' }
       - { instrument: GC, article: '6, 14, 22, 23' }
       - { instrument: CETS, article: '10(3), 16(7)' }
       - { instrument: EU, article: '13, 16' }
+      - { instrument: GS }
+      - { instrument: RR, article: '15', from: '2026-10-16' }
       - { instrument: ODIHR, article: 'P4' }
   - code: SG-31
     title: 'Guardian and voice'
@@ -43,19 +46,37 @@ safeguards:
     title: 'Care'
     question: 'Unaccompanied or separated: into whose hands?'
     explanation: >-
-      A child may be handed over only to family assessed as safe, a guardian or adequate reception, known by name before the journey.
+      A child may be handed over only to family assessed as safe, a guardian or adequate reception, known by name before the journey. For an enforced return, reception must have been verified before the return decision.
     remedy: >-
-      A confirmed care arrangement and a positive family assessment or a receiving guardian (EV-04, EV-20).
+      A confirmed care arrangement and a positive family assessment or a receiving guardian (EV-04, EV-20). A return decision issued before reception was verified must be replaced (EV-10).
     effect: absolute-bar
     lift: none
     applies: >-
       (maybe(f.isChild) && may(f.childSituation, ['separated', 'unaccompanied'])) || against('EV-20')
     met: >-
-      is(f.careArrangement, ['confirmed']) && (is(f.familyAssessment, ['positive']) || is(f.receivingGuardian, ['yes'])) && ev('EV-04') && ev('EV-20')
+      is(f.careArrangement, ['confirmed']) && (is(f.familyAssessment, ['positive']) || is(f.receivingGuardian, ['yes'])) && ev('EV-04') && ev('EV-20') &&
+      (own || is(f.receptionVerifiedFirst, ['yes']))
     sources:
       - { instrument: RD, article: '10(2)' }
+      - { instrument: RR, article: '17' }
       - { instrument: TQ }
       - { instrument: CRC, article: '20' }
       - { instrument: GC, article: '6, 22, 23' }
       - { instrument: EU, article: '16(2)' }
       - { instrument: ODIHR, article: 'P4' }
+  - code: SG-47
+    title: 'Lone child, enforced return to a third country'
+    question: 'Is an unaccompanied or separated child to be removed to a third country?'
+    explanation: >-
+      A third country is neither the child's own country or former home, nor the State responsible for the asylum claim. EU law excludes unaccompanied children from returns under agreements with such countries. This project bars every such removal.
+    remedy: >-
+      None while the person is a child. Look for a durable solution here or in the child's own country.
+    effect: absolute-bar
+    lift: none
+    applies: >-
+      enforced && toThirdCountry && maybe(f.isChild) && may(f.childSituation, ['separated', 'unaccompanied'])
+    met: false
+    sources:
+      - { instrument: RR, article: '3(3), 14(5)', from: '2026-10-16' }
+      - { instrument: CRC, article: '3, 20' }
+      - { instrument: ours }

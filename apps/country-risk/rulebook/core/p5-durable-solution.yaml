@@ -64,6 +64,7 @@ safeguards:
       ev('EV-23') && !against('EV-16')
     sources:
       - { instrument: RD, article: '5' }
+      - { instrument: RR, article: '4', from: '2026-10-16' }
       - { instrument: ICESCR, article: '12' }
       - { instrument: 'IOM 2007' }
   - code: SG-37

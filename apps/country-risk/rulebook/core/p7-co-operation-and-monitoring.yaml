@@ -21,7 +21,7 @@ safeguards:
       - { instrument: ODIHR, article: 'P7' }
   - code: SG-42
     title: 'Silence towards authorities'
-    question: 'Was nothing about the trafficking disclosed to authorities without consent?'
+    question: 'Was nothing about the trafficking or an asylum application, even a refused one, disclosed to authorities without consent?'
     explanation: >-
       What a State tells the authorities of the destination cannot be taken back, and reaches those who should not know.
     remedy: >-
@@ -36,6 +36,7 @@ safeguards:
       - { instrument: PP, article: '6(1)' }
       - { instrument: GDPR, article: '9, 49' }
       - { instrument: 'UNHCR 2005' }
+      - { instrument: APR, article: '7(2)' }
       - { instrument: ODIHR, article: 'P7' }
   - code: SG-43
     title: 'Follow-up'
@@ -51,5 +52,6 @@ safeguards:
       is(f.monitoringChoice, ['accepted', 'declined']) && is(f.shareWithPartner, ['yes']) && ev('EV-30')
     sources:
       - { instrument: RD, article: '8(6)' }
+      - { instrument: RR, article: '12' }
       - { instrument: ODIHR, article: 'P7' }
       - { instrument: 'IOM 2019' }

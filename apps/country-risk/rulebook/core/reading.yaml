@@ -3,9 +3,14 @@
 # with the fact itself (libs/contracts, FACTS); here is what the vocabulary cannot say.
 kind: reading
 definitions:
-  own: is(f.returnBasis, ['voluntary', 'assisted-voluntary'])
+  # Agreement under pressure is not the person's own wish (M.A. v. Belgium). Mere compliance with a return decision is recorded as
+  # `forced`, although article 3(8) of the Return Regulation calls it "voluntary return".
+  own: is(f.returnBasis, ['voluntary', 'assisted-voluntary']) && is(f.coercionSigns, ['no'])
   enforced: '!own'
   mayOwn: may(f.returnBasis, ['voluntary', 'assisted-voluntary'])
+  # A destination is the person's own country or former home, a responsible State, or else a third country. Unknown reads as the last.
+  toResponsibleState: is(f.responsibleStateTransfer, ['yes']) && is(f.euAsylumRules, ['yes'])
+  toThirdCountry: "!is(f.ownCountry, ['yes']) && !toResponsibleState"
 gates:
   # EV-12 is asked for own-wish values only: a forced return needs no proof of consent to count as forced.
   returnBasis: { evidence: EV-12, values: [voluntary, assisted-voluntary] }
@@ -73,7 +78,7 @@ evidence:
     EV-34: [SG-13]
   # Likewise when dated before a dimension of the destination became high, extreme or unknown: the levels may be the same, what was weighed is not.
   saysNothingOfLaterWorsening:
-    EV-34: [SG-10, SG-15, SG-44, SG-46]
+    EV-34: [SG-10, SG-15, SG-44, SG-46, SG-48, SG-49, SG-50]
   # Whatever its date, a senior note answers only a worsening that came before it was written.
   worseningByMoment: true
   # And only an advisory that was entered before it was written.

@@ -1,4 +1,4 @@
-import { levelOfValue, valueStaleOn, worst } from './dimension-level.js';
+import { levelsOf, readIndicator, worst } from './dimension-level.js';
 import type { AddedRule, IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
 /** An added indicator's rule, and whether its publisher is active. */
@@ -21,21 +21,19 @@ export function withAddedRules<V extends IndicatorValue>(values: readonly V[], a
  * Raises a dimension by the indicators that analysts added. This runs after the rulebook's indicators and the region overrides, so an
  * added indicator never lowers a level and never makes an unknown dimension known.
  */
-export function raisedByAdded(dimension: ReadDimension, values: readonly IndicatorValue[], today: string): ReadDimension {
-  const added = values.flatMap((value): ReadIndicator[] => {
-    const rule = value.addedRule;
-    if (rule?.dimension !== dimension.code) return [];
-    const ends = valueStaleOn(value, rule.staleAfterMonths);
-    const fresh = today < ends;
-    return [{ value, rule, staleOn: ends, fresh, level: fresh ? levelOfValue(rule, value.value) : null }];
-  });
+export function raisedByAdded(
+  dimension: ReadDimension,
+  values: readonly IndicatorValue[],
+  today: string,
+  staleIsFloor = false,
+): ReadDimension {
+  const added = values.flatMap((value) =>
+    value.addedRule?.dimension === dimension.code ? [readIndicator(value, value.addedRule, today, staleIsFloor)] : [],
+  );
   if (added.length === 0) return dimension;
-  const levels = added.flatMap(({ level }) => level ?? []);
-  return {
-    ...dimension,
-    added,
-    level: dimension.level === 'unknown' ? 'unknown' : (worst([dimension.level, ...levels]) ?? dimension.level),
-  };
+  if (dimension.level !== 'unknown') return { ...dimension, added, level: worst([dimension.level, ...levelsOf(added)]) ?? dimension.level };
+  const floor = staleIsFloor ? worst(levelsOf([...dimension.indicators, ...added])) : null;
+  return { ...dimension, added, ...(floor === null ? {} : { floor }) };
 }
 
 /** Every indicator behind a dimension's level: the rulebook's, then the added ones. */

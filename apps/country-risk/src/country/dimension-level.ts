@@ -52,15 +52,17 @@ export interface AddedRule extends IndicatorRule {
 export interface ReadIndicator {
   readonly value: IndicatorValue;
   readonly rule: IndicatorRule;
-  /** First day on which it is no longer used. */
+  /** First day on which it is stale. */
   readonly staleOn: string;
   readonly fresh: boolean;
-  /** null: shown only, stale, or no value of its scale. */
+  /** null: shown only, no value of its scale, or stale without being a floor. */
   readonly level: KnownLevel | null;
 }
 export interface ReadDimension {
   readonly code: string;
   readonly level: DestinationLevel;
+  /** Of an unknown dimension: the worst level of its stale figures. */
+  readonly floor?: KnownLevel;
   readonly indicators: readonly ReadIndicator[];
   /** Indicators that analysts added; absent where there is none. They can only raise `level`. */
   readonly added?: readonly ReadIndicator[];
@@ -104,7 +106,9 @@ function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): Know
   const { rule, level, value } = first;
   if (rule.confirm === undefined || level !== rule.confirm.level) return level;
   const { indicator, atLeast, otherwise } = rule.confirm;
-  const second = others.find((other) => other.rule.code === indicator && other.value.region === value.region && other.fresh);
+  const second = others.find(
+    (other) => other.rule.code === indicator && other.value.region === value.region && (other.fresh || !first.fresh),
+  );
   const known = second?.value.value;
   // Nothing known of the second, or no value of its scale: the worse level stands.
   if (second === undefined || typeof known !== 'number' || isOutOfRange(second.rule, known)) return level;
@@ -114,22 +118,31 @@ function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): Know
   return known >= atLeast || outranks(first, second) || isCorrected ? level : otherwise;
 }
 
-/** A dimension takes the worst level of its fresh indicators; without one it is unknown. */
-export function readDimension(rule: DimensionRule, values: readonly IndicatorValue[], today: string): ReadDimension {
-  const read = rule.indicators.flatMap((indicator): ReadIndicator[] => {
-    const own = values.filter((candidate) => candidate.indicator === indicator.code);
-    return own.map((value) => {
-      const ends = valueStaleOn(value, indicator.staleAfterMonths);
-      const fresh = today < ends;
-      const level = fresh && indicator.shownOnly !== true ? levelOfValue(indicator, value.value) : null;
-      return { value, rule: indicator, staleOn: ends, fresh, level };
-    });
-  });
-  const indicators = read.map((one) => ({ ...one, level: confirmed(one, read) }));
-  const levels = indicators.flatMap(({ level }) => (level === null ? [] : [level]));
-  return { code: rule.code, level: worst(levels) ?? 'unknown', indicators };
+export function readIndicator(value: IndicatorValue, rule: IndicatorRule, today: string, staleIsFloor: boolean): ReadIndicator {
+  const ends = valueStaleOn(value, rule.staleAfterMonths);
+  const fresh = today < ends;
+  const level = rule.shownOnly === true ? null : levelOfValue(rule, value.value);
+  return { value, rule, staleOn: ends, fresh, level: fresh || (staleIsFloor && level !== 'low') ? level : null };
+}
+
+/** A region without deaths is missing from later editions, so its stale count ends with a later count for the country. */
+const isSuperseded = (one: ReadIndicator, all: readonly ReadIndicator[]): boolean =>
+  !one.fresh && all.some((other) => other.rule === one.rule && other.value.region === null && outranks(other, one));
+
+export const levelsOf = (indicators: readonly ReadIndicator[]): KnownLevel[] => indicators.flatMap(({ level }) => level ?? []);
+
+/** A dimension takes the worst level of its indicators; without a fresh one it is unknown. Stale ones count only if `staleIsFloor`. */
+export function readDimension(rule: DimensionRule, values: readonly IndicatorValue[], today: string, staleIsFloor = false): ReadDimension {
+  const read = rule.indicators.flatMap((indicator) =>
+    values.filter((value) => value.indicator === indicator.code).map((value) => readIndicator(value, indicator, today, staleIsFloor)),
+  );
+  const indicators = read.map((one) => ({ ...one, level: isSuperseded(one, read) ? null : confirmed(one, read) }));
+  const level = worst(levelsOf(indicators));
+  if (level === null) return { code: rule.code, level: 'unknown', indicators };
+  const isKnown = indicators.some((one) => one.fresh && one.level !== null);
+  return { code: rule.code, ...(isKnown ? { level } : { level: 'unknown', floor: level }), indicators };
 }
 
 export function readDimensions(values: readonly IndicatorValue[], rules: DestinationRules, today: string): ReadDimension[] {
-  return rules.dimensions.map((rule) => readDimension(rule, values, today));
+  return rules.dimensions.map((rule) => readDimension(rule, values, today, rules.staleIsFloor));
 }

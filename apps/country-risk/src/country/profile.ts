@@ -363,7 +363,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   // Days before the version were lived with other figures: one that was stale when it came never turned so here.
   const turned = levelTurns.filter(({ day }) => day <= today && day > (snapshot.madeOn ?? ''));
   return {
-    level: destinationLevel(dimensions, rules),
+    level: destinationLevel(dimensions, rules, read),
     dimensions,
     read,
     flags,

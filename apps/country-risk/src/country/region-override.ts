@@ -43,7 +43,7 @@ export function readRegion(
     const holding = here.filter(
       ({ effect, level }) => effect === 'raise' || rules.reassuresNarrowly !== true || isStepBelow(level, own.level),
     );
-    return raisedByAdded({ ...own, level: overridden(own.level, holding, region) }, concerning, today);
+    return raisedByAdded({ ...own, level: overridden(own.level, holding, region) }, concerning, today, rules.staleIsFloor);
   });
 }
 
@@ -61,7 +61,8 @@ export function outlasts(
   rules: DestinationRules,
   today: string,
 ): boolean {
-  const [before, after] = figures.map((values) => readRegion(values, [], rules, today, region).find(({ code }) => code === dimension));
+  const current = { ...rules, staleIsFloor: false };
+  const [before, after] = figures.map((values) => readRegion(values, [], current, today, region).find(({ code }) => code === dimension));
   if (before === undefined || after?.level !== before.level || !isStepBelow(level, after.level)) return false;
   const wasAsBad = ({ rule, value }: ReadIndicator): boolean =>
     before.indicators

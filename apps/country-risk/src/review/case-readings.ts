@@ -9,7 +9,7 @@ import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import type { ReadingRules } from '../rulebook/rulebook-content.js';
 import { CaseReading } from './case-reading.js';
 import { withDeterminations } from './determinations.js';
-import { factsOfAll, personsConcerned, recordsGiven } from './persons.js';
+import { factsAsRead, personsConcerned, recordsGiven } from './persons.js';
 import type { ReviewCase } from './review-case.js';
 import type { Readings } from './standing.js';
 
@@ -99,7 +99,7 @@ function withoutUnknowing(
 
 /** Readings of a case, each made once. */
 export function readingsOf(review: ReviewCase, destination: DestinationReading, rulebook: Rulebook, evidence: EvidenceOnFile): Readings {
-  const file = { facts: factsOfAll(review.facts, review.persons), evidence, destination, rulebook };
+  const file = { facts: factsAsRead(review), evidence, destination, rulebook };
   const made = new Map<Mode, CaseReading>();
   const madeWithServices = new Map<Mode, CaseReading>();
   return (mode, servicesThere) => {

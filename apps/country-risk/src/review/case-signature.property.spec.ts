@@ -226,8 +226,11 @@ test('any fact that a rule reads makes another signature', () => {
   ];
   const read = new Set(conditions.flatMap(({ atoms }) => atoms.flatMap(({ kind, subject }) => (kind === 'fact' ? [subject] : []))));
   expect(read.size).toBeGreaterThan(60);
-  for (const name of read)
-    expect([name, signatureOf({ ...base, facts: { [name]: 'yes' } }, rulebook, TODAY).signature]).not.toEqual([name, signature]);
+  for (const name of read) {
+    // The principal is a national, so `ownCountry` already reads as yes.
+    const facts = { [name]: name === 'ownCountry' ? 'no' : 'yes' };
+    expect([name, signatureOf({ ...base, facts }, rulebook, TODAY).signature]).not.toEqual([name, signature]);
+  }
 });
 
 test('a region that a rule names and an unknown one have signatures of their own; all others share one', () => {

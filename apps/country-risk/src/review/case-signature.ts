@@ -8,7 +8,7 @@ import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { evidenceOf } from './case-readings.js';
-import { factsOfAll } from './persons.js';
+import { factsAsRead } from './persons.js';
 import type { ReviewCase } from './review-case.js';
 
 /**
@@ -157,7 +157,7 @@ function signatureEnds(evidence: DatedEvidence, review: ReviewCase, today: strin
 export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: string): CaseSignature {
   const { digest, facts: read } = schemeOf(rulebook);
   const evidence = evidenceOf(review, NOWHERE, rulebook, today);
-  const facts = factsOfAll(review.facts, review.persons) as Record<string, unknown>;
+  const facts = factsAsRead(review) as Record<string, unknown>;
   const falls = rulebook.content.reading.evidence.fallsWithCrisis;
   const assessed = review.evidence
     .filter(({ kind, outcome, validFrom }) => outcome === 'favourable' && validFrom <= today && falls.includes(kind))

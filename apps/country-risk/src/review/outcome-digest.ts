@@ -1,16 +1,19 @@
+import { LATER_SAFEGUARDS } from '@safeguard/contracts';
 import type { Decision } from '@safeguard/rules';
 import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
 
 /**
  * What an approval is given for (docs/concepts/lifecycle.md#states): levels, safeguards with their standing, residuals. Dates are no part
- * of it. Lists in the order of the rulebook, so equal outcomes are equal bytes.
+ * of it. Lists in the order of the rulebook, so equal outcomes are equal bytes. A later safeguard is left out where it does not apply, so
+ * that adding it suspends no approval that it does not concern.
  */
 export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 'safeguards'>): string {
+  const listed = safeguards.filter(({ code, status }) => status !== 'not-applicable' || !LATER_SAFEGUARDS.includes(code));
   return digestOf(
     JSON.stringify([
       [levels.individual, levels.destination, levels.overall],
-      safeguards.map(({ code, status, effect, standing, residual, notedAgainst }) =>
+      listed.map(({ code, status, effect, standing, residual, notedAgainst }) =>
         residual === undefined
           ? [code, status, effect, standing ?? null, ...(notedAgainst === undefined ? [] : [notedAgainst])]
           : [code, status, effect, residual.alternatives ?? residual.requiredServices, residual.standingUnasked, residual.standingDeclined],

@@ -1,6 +1,7 @@
 import { concerns, foundAgainst, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, Tri } from '@safeguard/contracts';
 import type { ReadingRules } from '../rulebook/rulebook-content.js';
+import { destinationFacts } from './destination-facts.js';
 import type { ReviewCase } from './review-case.js';
 
 /** Least favourable last. */
@@ -72,6 +73,9 @@ export function recordsGiven(
     ({ kind, outcome, issuerRole }) => outcome === 'adverse' || issuerRole === 'guardian' || !givenByGuardian.includes(kind),
   );
 }
+
+/** The facts as conditions read them. */
+export const factsAsRead = (review: ReviewCase): Facts => ({ ...factsOfAll(review.facts, review.persons), ...destinationFacts(review) });
 
 /** Facts that are derived over everybody who travels, or over every child, least favourable first (docs/concepts/families.md). */
 export function factsOfAll(facts: Facts, persons: readonly CodedPerson[]): Facts {

@@ -1,10 +1,13 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { DESTINATION_LEVELS, EVIDENCE_KINDS, FACTS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from '@safeguard/contracts';
+import { dayOf, DESTINATION_LEVELS, EVIDENCE_KINDS, FACTS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from '@safeguard/contracts';
 import { indicatorsOf } from '../country/added-indicator.js';
 import { IsUUID } from 'class-validator';
 import type { Atom, Decision } from '@safeguard/rules';
 import { originShown } from '../country/invented-values.js';
+import { sourcesOn } from '../rulebook/cited-sources.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
+import { SourceView } from '../rulebook/rulebook.dto.js';
+import { destinationFacts } from './destination-facts.js';
 import type { ReadReview } from './replay.service.js';
 import type { ReviewOfCase } from './review-of-case.js';
 
@@ -37,7 +40,7 @@ class ReviewedView {
   @ApiProperty({ type: DecisionView }) applies!: DecisionView;
   /** null: it does not apply, or waits for services only. */
   @ApiProperty({ type: DecisionView, nullable: true }) met!: DecisionView | null;
-  @ApiProperty({ type: [Object] }) sources!: object[];
+  @ApiProperty({ type: [SourceView] }) sources!: SourceView[];
 }
 class LevelsView {
   @ApiProperty({ enum: DESTINATION_LEVELS }) destination!: string;
@@ -105,18 +108,21 @@ export class ReviewListView {
 /** A review with everything it was made from. */
 export interface ShownReview extends Pick<ReadReview, 'review' | 'reviewCase' | 'destination' | 'rulebook'> {
   readonly at: { readonly country: string | null; readonly region: string | null; readonly profileVersion: number };
+  /** The day of the review, which decides what law applies. */
+  readonly day: string;
 }
 
 /** What an atom saw, where it looks at something that can be shown. */
 function becauseView(read: ShownReview, safeguard: string, atom: Atom): BecauseView {
   const { review, destination, reviewCase } = read;
+  const facts: Record<string, unknown> = { ...reviewCase.facts, ...destinationFacts(reviewCase) };
   const gate = atom.kind === 'fact' ? (FACTS as Record<string, { evidence?: string }>)[atom.subject]?.evidence : undefined;
   const kind = atom.kind === 'evidence' ? atom.subject : gate;
   const seen = review.trace.evidence.filter((one) => one.kind === kind);
   const state = (seen.find((one) => one.safeguard === safeguard) ?? seen.find((one) => one.safeguard === null))?.state;
   return {
     expression: atom.text,
-    ...(atom.kind === 'fact' ? { value: (reviewCase.facts as Record<string, unknown>)[atom.subject] ?? 'unknown' } : {}),
+    ...(atom.kind === 'fact' ? { value: facts[atom.subject] ?? 'unknown' } : {}),
     ...(atom.kind === 'flag' ? { value: destination.flags[atom.subject] ?? 'unknown' } : {}),
     ...(atom.kind === 'level' ? { value: levelNamed(read, atom.subject) } : {}),
     ...(kind === undefined ? {} : { evidence: kind }),
@@ -149,7 +155,7 @@ function safeguardViews(read: ShownReview): ReviewedView[] {
       ...(reviewed.residual === undefined ? {} : { residual: reviewed.residual }),
       applies: view(trace.applies),
       met: trace.met === null ? null : view(trace.met),
-      sources: rule.sources.map((source) => ({ ...source, ...rulebook.content.bibliography[source.instrument] })),
+      sources: sourcesOn(read.day, rule.sources, rulebook.content.bibliography),
     };
   });
 }
@@ -199,7 +205,7 @@ export function riskReviewView(read: ReadReview): RiskReviewView {
     ...{ reviewId, caseRef, revision, version, endsOn, cause, outcomeDigest, traceDigest },
     asOf: stored.asOf.toISOString(),
     identical: read.isIdentical,
-    ...judgedView({ ...read, at: { country, region, profileVersion } }),
+    ...judgedView({ ...read, at: { country, region, profileVersion }, day: dayOf(stored.asOf) }),
     rulebookDigest,
   };
 }

@@ -12,7 +12,19 @@ export interface RulebookContent {
   /** What States add for returns by their authorities, by ISO 3166-1 code; absent where none does. */
   readonly overlays?: Readonly<Record<string, OverlayRules>>;
 }
-export type Bibliography = Readonly<Record<string, { readonly title: string; readonly verify?: boolean }>>;
+export type Bibliography = Readonly<Record<string, Instrument>>;
+export interface Instrument {
+  readonly title: string;
+  readonly verify?: boolean;
+  /** First and last day of application, `YYYY-MM-DD`. */
+  readonly from?: string;
+  readonly until?: string;
+}
+/** `from` and `verify` replace those of the instrument, for this article. */
+export interface Citation extends Pick<Instrument, 'from' | 'verify'> {
+  readonly instrument: string;
+  readonly article?: string;
+}
 
 /** Further safeguards, and core ones made stricter. There is no word for making one milder. */
 export interface OverlayRules {
@@ -86,7 +98,7 @@ export interface SafeguardRule {
   readonly lift: 'none' | 'L1' | 'senior-note';
   readonly applies: string | boolean;
   readonly met: string | boolean;
-  readonly sources: readonly { readonly instrument: string; readonly article?: string }[];
+  readonly sources: readonly Citation[];
 }
 
 export type Weight = 'grave' | 'major' | 'minor';
@@ -177,4 +189,6 @@ export interface DestinationRules {
   readonly overtakesOnReaching?: boolean;
   /** Absent in rulebooks that let an event, or what raises a region, wait for its first day. */
   readonly againstAheadDays?: number;
+  /** Absent in rulebooks that ignored a stale figure. */
+  readonly staleIsFloor?: boolean;
 }

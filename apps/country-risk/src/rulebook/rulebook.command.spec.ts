@@ -50,7 +50,7 @@ test('explain says what satisfies a safeguard, from whom, how long it holds, and
 });
 
 test('check counts what it checked; diff names what another folder says otherwise, or where it is broken', () => {
-  expect(rulebook(['check'])).toMatchObject({ code: 0, out: expect.stringContaining('46 safeguards (13 absolute bars), 28 factors') });
+  expect(rulebook(['check'])).toMatchObject({ code: 0, out: expect.stringContaining('51 safeguards (14 absolute bars), 28 factors') });
   cpSync(shippedRulebook(), join(folder, 'other'), { recursive: true });
   const file = join(folder, 'other/core/reading.yaml');
   const text = readFileSync(file, 'utf8');

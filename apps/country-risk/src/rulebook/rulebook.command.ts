@@ -6,6 +6,7 @@ import { RuleError } from '@safeguard/rules';
 import { evaluateCases } from '../worked-example/evaluate-cases.js';
 import { describeImpact } from '../impact/describe-impact.js';
 import { printCoverage } from '../worked-example/print-coverage.js';
+import { citedSources, periodOf } from './cited-sources.js';
 import type { Rulebook } from './compile-rulebook.js';
 import { describeDifference, diffRulebooks } from './diff-rulebooks.js';
 import { loadRulebook } from './load-rulebook.js';
@@ -50,9 +51,10 @@ function explainSafeguard(rulebook: Rulebook, code: string): boolean {
   for (const { kind, subject } of met.atoms)
     if (kind === 'evidence') out(`${subject}       ${describeEvidence(subject as EvidenceKind, book)}`);
   out('Sources');
-  for (const { instrument, article } of sources) {
-    const entry = content.bibliography[instrument];
-    out(`  ${instrument}${article === undefined ? '' : ` ${article}`}: ${entry?.title ?? ''}${entry?.verify === true ? ' (verify)' : ''}`);
+  for (const source of citedSources(sources, content.bibliography)) {
+    const { instrument, article, title, verify } = source;
+    const notes = [periodOf(source), verify === true ? 'verify' : ''].filter(Boolean).map((note) => ` (${note})`);
+    out(`  ${instrument}${article === undefined ? '' : ` ${article}`}: ${title}${notes.join('')}`);
   }
   return true;
 }

@@ -1,7 +1,8 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { dayOf } from '@safeguard/contracts';
 import { Allows } from '@safeguard/identity';
-import { ApiProblems, Problem } from '@safeguard/platform';
+import { ApiProblems, Clock, Problem } from '@safeguard/platform';
 import { rulebookFor } from './compile-rulebook.js';
 import type { Rulebook } from './compile-rulebook.js';
 import {
@@ -20,7 +21,10 @@ import { RulebookService } from './rulebook.service.js';
 @ApiTags('rulebook')
 @Controller('api/rulebook')
 export class RulebookController {
-  constructor(private readonly rulebooks: RulebookService) {}
+  constructor(
+    private readonly rulebooks: RulebookService,
+    private readonly clock: Clock,
+  ) {}
 
   /** A rulebook: every safeguard with its conditions and sources, factors, level tables, ages. The one in force, or a named version. */
   @Get()
@@ -28,7 +32,7 @@ export class RulebookController {
   @ApiOkResponse({ type: RulebookView })
   @ApiProblems('not-found')
   async read(@Query() query: RulebookQuery): Promise<RulebookView> {
-    return rulebookView(await this.asked(query));
+    return rulebookView(await this.asked(query), this.dayAsked(query));
   }
 
   /** Every rulebook that ever judged here, so that an old review can be read beside its rules. */
@@ -45,7 +49,7 @@ export class RulebookController {
   @ApiOkResponse({ type: RuleListView })
   @ApiProblems('not-found')
   async rules(@Query() query: RuleSearchQuery): Promise<RuleListView> {
-    return ruleList(await this.asked(query), query);
+    return ruleList(await this.asked(query), query, this.dayAsked(query));
   }
 
   /** One safeguard or factor, with its sources in full and everything its conditions look at. */
@@ -54,9 +58,13 @@ export class RulebookController {
   @ApiOkResponse({ type: RuleView })
   @ApiProblems('not-found')
   async rule(@Param('code') code: string, @Query() query: RulebookQuery): Promise<RuleView> {
-    const view = ruleView(await this.asked(query), code);
+    const view = ruleView(await this.asked(query), code, this.dayAsked(query));
     if (view === undefined) throw new Problem('not-found', 404, 'The rulebook has no such rule.');
     return view;
+  }
+
+  private dayAsked({ on }: RulebookQuery): string {
+    return on ?? dayOf(this.clock.now());
   }
 
   /** A version known here, or the one in force; whole, or as it is for one State. */

@@ -1,18 +1,22 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { EVIDENCE_KINDS, FACTS, IsCountryCode, SAFEGUARD_EFFECTS, SERVICES } from '@safeguard/contracts';
+import { EVIDENCE_KINDS, FACTS, IsCountryCode, IsDay, SAFEGUARD_EFFECTS, SERVICES } from '@safeguard/contracts';
 import type { EvidenceKind, FactName } from '@safeguard/contracts';
 import type { Atom } from '@safeguard/rules';
 import { IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
+import { sourcesOn } from './cited-sources.js';
 import type { Rulebook } from './compile-rulebook.js';
 import type { SafeguardRule } from './rulebook-content.js';
 
-class SourceView {
+export class SourceView {
   @ApiProperty() instrument!: string;
   @ApiProperty({ required: false }) article?: string;
   /** Full title from the bibliography. */
   @ApiProperty() title!: string;
   /** Check before relying on it. */
   @ApiProperty({ required: false }) verify?: boolean;
+  @ApiProperty({ required: false, format: 'date', description: 'First day of application' }) from?: string;
+  @ApiProperty({ required: false, format: 'date', description: 'Last day of application' }) until?: string;
+  @ApiProperty({ description: 'Whether the source applies on the day of the review, or on the day asked for' }) inForce!: boolean;
 }
 class SafeguardView {
   @ApiProperty({ example: 'SG-03' }) code!: string;
@@ -105,6 +109,10 @@ export class RulebookQuery {
   @IsOptional()
   @IsCountryCode()
   state?: string;
+  @ApiProperty({ required: false, format: 'date', description: 'The day for which sources are marked as in force. Default: today' })
+  @IsOptional()
+  @IsDay()
+  on?: string;
 }
 export class RuleSearchQuery extends RulebookQuery {
   /** Words that a rule must all contain: in its code, texts, conditions or sources. */
@@ -113,12 +121,12 @@ export class RuleSearchQuery extends RulebookQuery {
   @ApiProperty({ required: false, example: 'P2' }) @IsOptional() @IsString() @Length(1, 10) group?: string;
 }
 
-function safeguardView(rule: SafeguardRule, { content }: Rulebook): SafeguardView {
+function safeguardView(rule: SafeguardRule, { content }: Rulebook, day: string): SafeguardView {
   return {
     ...rule,
     applies: String(rule.applies),
     met: String(rule.met),
-    sources: rule.sources.map((source) => ({ ...source, ...(content.bibliography[source.instrument] ?? { title: source.instrument }) })),
+    sources: sourcesOn(day, rule.sources, content.bibliography),
   };
 }
 
@@ -150,7 +158,7 @@ function readView({ kind, subject, group }: Atom, { content }: Rulebook): ReadBy
 }
 
 /** One safeguard or factor with everything it looks at, those that States add among them; undefined: the rulebook has no such rule. */
-export function ruleView(core: Rulebook, code: string): RuleView | undefined {
+export function ruleView(core: Rulebook, code: string, day: string): RuleView | undefined {
   const rulebook = [core, ...core.ofStates.values()].find(({ safeguards }) => safeguards.some((one) => one.code === code)) ?? core;
   const readsOf = (atoms: readonly Atom[]): ReadByView[] => {
     const all = atoms.flatMap((atom) => readView(atom, rulebook));
@@ -160,7 +168,7 @@ export function ruleView(core: Rulebook, code: string): RuleView | undefined {
   const compiled = rulebook.safeguards.find((one) => one.code === code);
   if (rule !== undefined && compiled !== undefined) {
     const reads = readsOf([...compiled.applies.atoms, ...compiled.met.atoms]);
-    return { rulebookDigest: core.digest, safeguard: safeguardView(rule, rulebook), reads };
+    return { rulebookDigest: core.digest, safeguard: safeguardView(rule, rulebook, day), reads };
   }
   const factor = rulebook.factors.find((one) => one.code === code);
   if (factor === undefined) return undefined;
@@ -178,12 +186,12 @@ function everySafeguard(core: Rulebook): { readonly rule: SafeguardRule; readonl
 }
 
 /** Rules that hold every word, in any of their texts, conditions and sources. */
-export function ruleList(rulebook: Rulebook, { search = '', effect, group }: RuleSearchQuery): RuleListView {
+export function ruleList(rulebook: Rulebook, { search = '', effect, group }: RuleSearchQuery, day: string): RuleListView {
   const words = search.toLocaleLowerCase('en').split(/\s+/).filter(Boolean);
   const holdsAll = (text: string): boolean => words.every((word) => text.toLocaleLowerCase('en').includes(word));
   const safeguards = everySafeguard(rulebook)
     .filter(({ rule }) => (effect === undefined || rule.effect === effect) && (group === undefined || rule.group === group))
-    .filter(({ rule, of }) => holdsAll(JSON.stringify(Object.values(safeguardView(rule, of)))))
+    .filter(({ rule, of }) => holdsAll(JSON.stringify(Object.values(safeguardView(rule, of, day)))))
     .map(({ rule: { code, title, question, group: of, effect: does }, state }) => ({
       ...{ code, kind: 'safeguard', title, question, group: of, effect: does },
       ...(state === undefined ? {} : { state }),
@@ -194,11 +202,11 @@ export function ruleList(rulebook: Rulebook, { search = '', effect, group }: Rul
   return { rulebookDigest: rulebook.digest, items: [...factors, ...safeguards] };
 }
 
-export function rulebookView(rulebook: Rulebook): RulebookView {
+export function rulebookView(rulebook: Rulebook, day: string): RulebookView {
   const { digest, content } = rulebook;
   return {
     digest,
-    safeguards: content.safeguards.map((rule) => safeguardView(rule, rulebook)),
+    safeguards: content.safeguards.map((rule) => safeguardView(rule, rulebook, day)),
     factors: content.factors.map((factor) => ({ ...factor })),
     levels: content.levels,
     destination: content.destination,

@@ -1,6 +1,6 @@
 import { FACTS, OVERALL_LEVELS } from '@safeguard/contracts';
 import type { EvidenceKind, FactDeclaration, FactName, OverallLevel, SafeguardEffect } from '@safeguard/contracts';
-import { factsOfAll } from '../review/persons.js';
+import { factsAsRead } from '../review/persons.js';
 import { evaluateReview } from '../review/evaluate-review.js';
 import type { Review } from '../review/evaluate-review.js';
 import type { InParts } from './in-parts.js';
@@ -64,7 +64,7 @@ const adverse = (review: Review): Set<string> =>
  */
 export function* decisiveAnswers(of: ReviewedCase): InParts<readonly DecisiveAnswer[]> {
   const { review, destination, rulebook, today } = of;
-  const facts = factsOfAll(review.facts, review.persons) as Record<string, unknown>;
+  const facts = factsAsRead(review) as Record<string, unknown>;
   const { gates } = environmentOf(rulebook.content);
   const now = suppose(of, []);
   const standing = rulebook.safeguards.filter((safeguard) => !isClosed(safeguard, now));

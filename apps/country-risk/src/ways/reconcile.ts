@@ -1,5 +1,5 @@
 import { UNDER_18 } from '@safeguard/contracts';
-import { factsOfAll } from '../review/persons.js';
+import { factsAsRead } from '../review/persons.js';
 import { wayOf } from './step.js';
 import type { Helpful, Step, Way } from './step.js';
 import { exampleOf } from './supposed-case.js';
@@ -25,7 +25,7 @@ export function areContradictory(facts: Readonly<Record<string, unknown>>): bool
 
 /** The way with one step for each fact. null: it asks for one fact to be two things, or for facts that contradict each other. */
 export function reconciled({ review }: ReviewedCase, way: Way): Way | null {
-  const facts: Record<string, unknown> = { ...(factsOfAll(review.facts, review.persons) as Record<string, unknown>) };
+  const facts: Record<string, unknown> = { ...(factsAsRead(review) as Record<string, unknown>) };
   const aboutFacts = new Map<string, Step & { kind: 'establish' | 'await' }>();
   for (const step of way) {
     if (step.kind !== 'establish' && step.kind !== 'await') continue;

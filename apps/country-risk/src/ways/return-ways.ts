@@ -73,6 +73,7 @@ export function* returnWays(of: ReviewedCase): InParts<ReturnWays> {
   const safeguards: SafeguardWays[] = [];
   for (const safeguard of standing) safeguards.push(yield* safeguardWays(of, safeguard));
   const curable = safeguards.filter(({ ways }) => ways.length > 0);
+  const advisory = standing.filter(({ effect }) => effect === 'advisory').map(({ code }) => code);
   const together = yield* combined(of, curable);
   const wanted = standing.filter(({ code }) => curable.some((one) => one.code === code) && !together.conflicting.includes(code));
   const closing: Way[] = [];
@@ -83,7 +84,7 @@ export function* returnWays(of: ReviewedCase): InParts<ReturnWays> {
   const sets = shortest(closing, MOST_SETS);
   return {
     safeguards,
-    incurable: safeguards.filter(({ ways }) => ways.length === 0).map(({ code }) => code),
+    incurable: safeguards.filter(({ code, ways }) => ways.length === 0 && !advisory.includes(code)).map(({ code }) => code),
     conflicting: together.conflicting,
     sets: wanted.length === 0 ? [] : sets.ways,
     isCapped: sets.isCapped || together.isCapped || safeguards.some((one) => one.isCapped),

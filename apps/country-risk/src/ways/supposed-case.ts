@@ -3,7 +3,7 @@ import type { EvidenceOnFile, EvidenceRules, EvidenceState, Reading } from '@saf
 import { flagsTogether } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
 import { evidenceOf, readingsOf } from '../review/case-readings.js';
-import { factsOfAll } from '../review/persons.js';
+import { factsAsRead } from '../review/persons.js';
 import type { ReviewCase } from '../review/review-case.js';
 import type { CompiledSafeguard, Rulebook } from '../rulebook/compile-rulebook.js';
 import type { InParts } from './in-parts.js';
@@ -70,7 +70,7 @@ function baseOf(of: ReviewedCase): Base {
   if (known !== undefined) return known;
   const { review, destination, rulebook, today } = of;
   const base: Base = {
-    facts: factsOfAll(review.facts, review.persons),
+    facts: factsAsRead(review),
     file: evidenceOf(review, destination, rulebook, today),
     fileOfToday: evidenceOf({ ...review, travelWindow: { earliest: today, latest: today } }, destination, rulebook, today),
   };

@@ -13,6 +13,8 @@ const DERIVED_FROM: Readonly<Partial<Record<FactName, string>>> = {
   isChild: 'the age and whether it is in doubt (ageInDoubt)',
   dependentChildren: 'the accompanying persons, with their ages',
   recruitedInReturnRegion: 'the places of recruitment (traffickingPlaces) and the region of return',
+  exploitedAtDestination: 'the places of exploitation (traffickingPlaces) and the destination country',
+  euAsylumRules: 'the destination country and the State of the authority',
   timeToDecide: 'the days between counselling (EV-11, EV-13) and consent (EV-12)',
 };
 

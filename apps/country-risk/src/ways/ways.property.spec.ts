@@ -158,7 +158,7 @@ test(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         const { sets, safeguards, ...found } = atOnce(returnWays(of));
-        const left = new Set([...found.incurable, ...found.conflicting]);
+        const left = new Set([...safeguards.filter(({ ways }) => ways.length === 0).map(({ code }) => code), ...found.conflicting]);
         expect(sets.length > 0).toBe(safeguards.length > left.size);
         for (const way of sets) {
           expect(way.filter((step) => !isHonest(of, step))).toEqual([]);
@@ -182,8 +182,12 @@ test(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         const { safeguards } = evaluateReview(of.review, of.destination, rulebook, TODAY);
-        const adverse = safeguards.filter(({ standing: why }) => why === 'adverse').map(({ code }) => code);
+        const adverse = safeguards
+          .filter(({ standing: why, effect }) => why === 'adverse' && effect !== 'advisory')
+          .map(({ code }) => code);
         const { incurable } = atOnce(returnWays(of));
+        // An advisory safeguard never prevents approval.
+        expect(incurable).not.toContain('SG-51');
         expect(adverse.filter((code) => !incurable.includes(code))).toEqual([]);
       }),
       { numRuns: RUNS },

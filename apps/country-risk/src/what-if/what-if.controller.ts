@@ -28,7 +28,11 @@ export class WhatIfController {
     const { facts } = dto;
     const [evidence, persons] = [dto.evidence ?? [], dto.persons ?? []]; // null says as much as nothing
     const { country, region } = supposedPlace(dto);
-    const known = region === null || facts.destinationRegion !== undefined ? facts : { ...facts, destinationRegion: region };
+    const place = {
+      ...(country === null ? {} : { destinationCountry: country }),
+      ...(region === null ? {} : { destinationRegion: region }),
+    };
+    const known = { ...place, ...facts };
     const state = dto.state ?? this.suppositions.stateOf(caller);
     const ofState = state === undefined ? {} : { state };
     const stated = { facts: known, evidence, persons, travelWindow: dto.travelWindow ?? null, ...ofState };
@@ -38,7 +42,7 @@ export class WhatIfController {
     const { review, outcomeDigest } = verdict;
     const of = { review: reviewCase, destination, rulebook: rulebookFor(rulebook, reviewCase.state), today };
     return {
-      ...judgedView({ review, reviewCase, destination, rulebook, at: { country, region, profileVersion } }),
+      ...judgedView({ review, reviewCase, destination, rulebook, at: { country, region, profileVersion }, day: today }),
       outcomeDigest,
       endsOn: review.endsOn,
       ways: waysView(await betweenOthers(returnWays(of)), await betweenOthers(decisiveAnswers(of))),

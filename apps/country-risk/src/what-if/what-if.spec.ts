@@ -288,11 +288,12 @@ describe('asking the rulebook', () => {
     const { rows: reviews } = await db.query('SELECT review_id, rulebook_digest FROM risk_review WHERE case_ref = $1', [caseRef]);
     const { body } = await get(`/api/risk-reviews/${reviews[0].review_id}`, 'oskar.officer');
     expect(body).toMatchObject({ identical: true, state: 'IT', rulebookDigest: reviews[0].rulebook_digest });
-    expect(body.safeguards).toHaveLength(48);
+    expect(body.safeguards).toHaveLength(53);
     const bar = body.safeguards.find((one: { code: string }) => one.code === 'SG-IT-01');
     expect(bar).toMatchObject({ status: 'open', standing: 'adverse', effect: 'absolute-bar' });
     expect(bar.sources).toEqual([
       expect.objectContaining({ instrument: 'IT TUI', article: '19(2)(d)', title: expect.stringContaining('286') }),
+      expect.objectContaining({ instrument: 'IT 376/2000' }),
     ]);
   });
 
@@ -311,11 +312,11 @@ describe('asking the rulebook', () => {
       const codes = async (query: string) =>
         (await get(`/api/rulebook/rules?${query}`)).body.items.map((one: { code: string }) => one.code) as string[];
       const all = await codes('');
-      expect(all.filter((code) => /^SG-\d/.test(code))).toHaveLength(46);
+      expect(all.filter((code) => /^SG-\d/.test(code))).toHaveLength(51);
       expect(all.filter((code) => /^SG-[A-Z]/.test(code))).toEqual(['SG-IT-01', 'SG-IT-02']);
       expect(await codes('search=Paposhvili')).toEqual(['SG-28']);
       expect(await codes('search=debtOutstanding&effect=blocks')).toEqual(['SG-04']);
-      expect(await codes('group=P4')).toEqual(['SG-30', 'SG-31', 'SG-32', 'SG-IT-02']);
+      expect(await codes('group=P4')).toEqual(['SG-30', 'SG-31', 'SG-32', 'SG-47', 'SG-IT-02']);
       expect(await codes('search=no%20rule%20says%20so%20xyz')).toEqual([]);
       expect((await get('/api/rulebook/rules?effect=harmless')).status).toBe(422);
     });
@@ -338,11 +339,15 @@ describe('asking the rulebook', () => {
         { state: 'IT', title: expect.any(String), adds: ['SG-IT-01', 'SG-IT-02'], strengthens: [] },
       ]);
       const { body } = await get('/api/rulebook/rules/SG-IT-01');
-      expect(body.safeguard).toMatchObject({ code: 'SG-IT-01', effect: 'absolute-bar', sources: [{ instrument: 'IT TUI', verify: true }] });
+      expect(body.safeguard).toMatchObject({
+        code: 'SG-IT-01',
+        effect: 'absolute-bar',
+        sources: [{ instrument: 'IT TUI' }, { instrument: 'IT 376/2000' }],
+      });
       const names = async (path: string) => (await get(path)).body.reads.map(({ name }: { name: string }) => name) as string[];
       expect(await names('/api/rulebook/rules/SG-32')).not.toContain('EV-22');
       expect(await names('/api/rulebook/rules/SG-32?state=DE')).toContain('EV-22');
-      expect((await get('/api/rulebook?state=IT')).body.safeguards).toHaveLength(48);
+      expect((await get('/api/rulebook?state=IT')).body.safeguards).toHaveLength(53);
       expect((await get('/api/rulebook?state=XX')).body.errors[0]).toMatchObject({ pointer: '?state', rule: 'is-country-code' });
     });
   });

@@ -2,6 +2,7 @@ import { EVIDENCE_KIND_CODES, FACTS, SERVICE_CODES } from '@safeguard/contracts'
 import type { FactName, Facts, Tri } from '@safeguard/contracts';
 import fc from 'fast-check';
 import { environmentOf } from '../rulebook/compile-rulebook.js';
+import { destinationFacts } from '../review/destination-facts.js';
 import { individualLevel } from '../review/individual-level.js';
 import { overallLevel } from '../review/overall-level.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
@@ -47,7 +48,9 @@ const complete = fc.tuple(anything, strange).map(([values, names]): Facts => {
   // Contradictions are refused at entry (docs/concepts/risk-review.md).
   const isChild = facts['childSituation'] === 'not-a-child' ? 'no' : 'yes';
   const ageBand = isChild === 'yes' ? '12-15' : facts['ageBand'] === '60-plus' ? '60-plus' : '21-29';
-  return { ...facts, isChild, ageBand, ageInDoubt: 'no' };
+  const derivable = without(facts, ['ownCountry', 'euAsylumRules', 'exploitedAtDestination']);
+  const follows = Object.entries(destinationFacts({ facts: derivable, persons: [] })).filter(([, value]) => value !== 'unknown');
+  return { ...facts, ...Object.fromEntries(follows), isChild, ageBand, ageInDoubt: 'no' };
 });
 const hidden = fc.subarray(READ.filter((name) => FACTS[name].kind !== 'disclosure'));
 /** Mostly everything, as near the baseline, or any of it. */
@@ -78,7 +81,7 @@ const tied = (names: readonly string[]): string[] =>
     : [...names];
 
 test(
-  'answering unknowns, adding valid evidence and confirming services never opens SG-01 to SG-43',
+  'answering unknowns, adding valid evidence and confirming services never opens a safeguard that does not follow from the level',
   () => {
     fc.assert(
       fc.property(

@@ -44,7 +44,7 @@ test('every file of cases is what its schema says, so that editors can check it'
     JSON.parse(read('cases.schema.json')) as object,
   );
   for (const file of new Set(cases.map((written) => written.file))) {
-    expect([file, validate(parse(read(`cases/${file}`))), validate.errors]).toEqual([file, true, null]);
+    expect([file, validate(parse(read(`cases/${file}`), { merge: true })), validate.errors]).toEqual([file, true, null]);
     expect(read(`cases/${file}`).split('\n')[0]).toBe('# yaml-language-server: $schema=../cases.schema.json');
   }
 });
@@ -56,5 +56,5 @@ test('every code of a case is used once', () => {
 
 test('the cases show every rule fire and not fire, and every branch of every condition both ways', () => {
   const lines: string[] = [];
-  expect([printCoverage(rulebook, (line) => lines.push(line)), lines.at(-1)]).toEqual([true, '77 rules: every branch is shown both ways']);
+  expect([printCoverage(rulebook, (line) => lines.push(line)), lines.at(-1)]).toEqual([true, '82 rules: every branch is shown both ways']);
 });

@@ -74,6 +74,7 @@ function reviewCaseOf(input: ExampleInput, rulebook: Rulebook, today: string): R
   return {
     ...withFindings(told, evidence, today),
     evidence,
+    ...(input.state === undefined ? {} : { state: input.state }),
     travelWindow: input.travelWindow === undefined ? { earliest: today, latest: today } : input.travelWindow,
   };
 }
@@ -89,7 +90,7 @@ function destinationOf(input: ExampleInput, rulebook: Rulebook, today: string): 
     today,
   );
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, (given[code] as DestinationLevel | undefined) ?? level]));
-  const level = stated ?? destinationLevel(dimensions, rules);
+  const level = stated ?? destinationLevel(dimensions, rules, read);
   // Behind a level that is merely stated stand dimensions that nobody wrote down.
   const gaps = Object.values(stated === undefined ? dimensions : given).includes('unknown');
   const profileIncomplete = level === 'unknown' || gaps ? ('yes' as const) : ('no' as const);

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SAFEGUARDS } from '@safeguard/contracts';
+import { releasedRulebook } from '../../test/released-rulebook.js';
 import { environmentOf } from '../rulebook/compile-rulebook.js';
 import { loadRulebook, shippedRulebook } from '../rulebook/load-rulebook.js';
 import { loadServiceNeed } from './service-need.loader.js';
@@ -18,10 +19,11 @@ interface Example {
 }
 const examples = existsSync(shared) ? (JSON.parse(readFileSync(shared, 'utf8')) as Example[]) : [];
 
-// Beside the repository or not there: `rulebook/cases/worked.yaml` has the same examples.
+// Beside the repository or not there: `rulebook/cases/worked.yaml` has the same examples, with today's results.
+const released = releasedRulebook();
 for (const { id, input, expect: expected } of examples) {
-  test(`worked example ${id}: to the letter`, () => {
-    expect(workExample(input, rulebook, needOf)).toEqual(expected);
+  test(`worked example ${id}: to the letter, under the rulebook of 0.2.0`, () => {
+    expect(workExample(input, released, needOf)).toEqual(expected);
   });
 }
 

@@ -88,7 +88,7 @@ function inputOf(written: WrittenCase, baseline: Facts, rulebook: Rulebook): unk
 
 /** Every case that ships with the rulebook, as an input that can be worked; a case that is written wrongly is refused by name. */
 export function loadWrittenCases(rulebook: Rulebook, folder = shippedRulebook()): LoadedCase[] {
-  const read = (file: string): unknown => parse(readFileSync(join(folder, 'cases', file), 'utf8'));
+  const read = (file: string): unknown => parse(readFileSync(join(folder, 'cases', file), 'utf8'), { merge: true });
   const baseline = (read('baseline.yaml') as { facts: Facts }).facts;
   const files = namesIn(folder, 'cases', /\.yaml$/).filter((file) => file !== 'baseline.yaml');
   return files.flatMap((file) => {

@@ -7,6 +7,7 @@ export interface NaiveCase {
   readonly listed: readonly string[];
   readonly evidence: readonly EvidenceRecord[];
   readonly persons: readonly CodedPerson[];
+  readonly state?: string | undefined;
   readonly today: string;
   readonly window: TravelWindow | null;
   readonly destinationLevel: string;

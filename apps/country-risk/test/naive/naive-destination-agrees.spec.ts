@@ -46,6 +46,8 @@ test('dimensions: cut-offs, classes, staleness and missing values as the referen
     );
     const [ours, naive] = [Object.fromEntries(read.map(({ code, level }) => [code, level])), naiveDimensions(measured, TODAY)];
     if (JSON.stringify(ours) !== JSON.stringify(naive)) expect([measured, ours]).toEqual([measured, naive]);
+    const [level, naiveLevel] = [destinationLevel(ours, rules, read), naiveDestinationLevel(naive, measured)];
+    if (level !== naiveLevel) expect([measured, level]).toEqual([measured, naiveLevel]);
   }
 });
 

@@ -25,7 +25,7 @@ test.each(Object.entries(OF_STATES))(
     const plain = written.filter(({ declined = [], destination }) => declined.length === 0 && destination?.indicators === undefined);
     for (let seed = 1 - plain.length; seed <= CASES; seed += 1) {
       const input = seed < 1 ? plain[-seed]! : randomCase(seed, baseline);
-      const [naive, ours] = [naiveReview(writeOut(input), own), workExample({ ...input, state }, rulebook, needOf)];
+      const [naive, ours] = [naiveReview(writeOut({ ...input, state }), own), workExample({ ...input, state }, rulebook, needOf)];
       // Where a State's rules stand among the others is a matter of taste.
       const sorted = { ...ours, notApplicable: [...ours.notApplicable].sort(), satisfied: [...ours.satisfied].sort(), open: [...ours.open].sort() }; // prettier-ignore
       expect({ seed, ...sorted }).toEqual({

@@ -1,8 +1,6 @@
-import { SAFEGUARDS } from './section-5-safeguards.js';
+import { enforced, SAFEGUARDS } from './section-5-safeguards.js';
 import type { NaiveSafeguard } from './section-5-safeguards.js';
-import type { Helpers } from './section-4-reading.js';
 
-const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary');
 const { 'SG-32': care } = SAFEGUARDS;
 if (care === undefined) throw new Error('the reference has SG-32');
 
@@ -10,7 +8,11 @@ if (care === undefined) throw new Error('the reference has SG-32');
 export const OF_STATES: Readonly<Record<string, Readonly<Record<string, NaiveSafeguard>>>> = {
   // Consolidated act on immigration, art. 19(2)(d) and (a)
   IT: {
-    'SG-IT-01': { bar: true, applies: (h) => enforced(h) && h.may('pregnancy', 'early', 'late', 'recent-birth'), met: () => false },
+    'SG-IT-01': {
+      bar: true,
+      applies: (h) => enforced(h) && (h.may('pregnancy', 'early', 'late', 'recent-birth') || h.maybe('newParent')),
+      met: () => false,
+    },
     'SG-IT-02': {
       bar: true,
       applies: (h) => enforced(h) && h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied'),

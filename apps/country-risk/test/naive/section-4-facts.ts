@@ -1,24 +1,26 @@
 import type { CodedPerson } from '@safeguard/contracts';
 import type { NaiveCase } from './naive-case.js';
+import { linkToDestination } from './section-4-destination.js';
 import { matters, stands } from './section-4-evidence.js';
 
 /** See docs/reference/generated/codes.md#facts: without that evidence a reassuring value reads unknown. Facts not listed need none. */
 const EVIDENCE_OF = {
   'EV-01':
     'organisedNetwork traffickersAtDestination traffickersCanLocate debtOutstanding threatsReceived gaveInformation retrafficked boundByOath ' +
-    'familyInvolved honourViolenceRisk partnerViolenceRisk ostracismRisk networkAtDestination witnessProtection assessmentStatus realRiskOfHarm',
+    'familyInvolved honourViolenceRisk partnerViolenceRisk ostracismRisk networkAtDestination witnessProtection assessmentStatus realRiskOfHarm ' +
+    'onwardRiskAssessed',
   'EV-03': 'stateProtection',
   'EV-04': 'familySupport familyTraced familyAssessment safeHousing',
   'EV-05': 'criminalisationRisk',
   'EV-06': 'relocationViable',
-  'EV-07': 'identificationStatus identificationChallenge',
+  'EV-07': 'identificationStatus identificationChallenge exploitedAtDestination',
   'EV-08': 'reflectionStatus',
   'EV-09': 'asylumStatus responsibleStateTransfer',
-  'EV-10': 'returnDecision appealStatus interimMeasure',
+  'EV-10': 'returnDecision appealStatus interimMeasure decisionWeighedChild receptionVerifiedFirst',
   'EV-11': 'proceedings legalAidGiven compelledOffences entryBan',
   'EV-12': 'returnBasis consentStatus consentUnderstood timeToDecide',
   'EV-13': 'canDecide independentCounselling coercionSigns disclosureOpportunity',
-  'EV-14': 'familyInHostCountry soleCarerInHost residenceOption alternativesReviewed',
+  'EV-14': 'familyInHostCountry soleCarerInHost residenceOption alternativesReviewed newParent',
   'EV-16': 'seriousIllness treatmentOngoing mentalHealthCondition selfHarmRisk substanceDependence pregnancy disability',
   'EV-17': 'travelFitness',
   'EV-18': 'bestInterestsOutcome',
@@ -29,7 +31,7 @@ const EVIDENCE_OF = {
   'EV-23': 'treatmentAccessible',
   'EV-25': 'presenceNeeded',
   'EV-27': 'remedyStatus',
-  'EV-28': 'destinationAdmission stateless childSituation travelDocument documentMarking',
+  'EV-28': 'destinationAdmission stateless childSituation travelDocument documentMarking ownCountry',
   'EV-29': 'disclosureToOrigin',
   'EV-30': 'shareWithPartner shareWithOriginAuthorities monitoringChoice',
 };
@@ -58,7 +60,7 @@ const PENDING = {
 };
 const PENDING_WHILE_NO =
   'guardianAppointed childHeard familyTraced receivingGuardian legalAidGiven alternativesReviewed disclosureOpportunity ' +
-  'independentCounselling consentUnderstood timeToDecide arrivalMet';
+  'independentCounselling consentUnderstood timeToDecide arrivalMet onwardRiskAssessed';
 
 const KIND_OF = new Map(Object.entries(EVIDENCE_OF).flatMap(([kind, names]) => names.split(' ').map((name) => [name, kind])));
 const WAITING = new Map<string, string[]>([
@@ -164,7 +166,7 @@ function ofAll({ facts, persons }: NaiveCase): Record<string, string | number | 
 
 /** Facts as conditions see them: as found, over all persons, unknown left out, and of a disclosure only that the group is exposed. */
 export function factsOf(of: NaiveCase): Record<string, string | number | undefined> {
-  const facts = ofAll(asFound(of));
+  const facts = { ...ofAll(asFound(of)), ...linkToDestination(of) };
   if (facts['lgbti'] === 'yes' || facts['minorityAtRisk'] === 'yes') facts['exposedGroup'] = 'yes';
   return Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== 'unknown' && value !== undefined));
 }

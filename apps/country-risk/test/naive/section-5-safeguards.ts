@@ -12,8 +12,11 @@ export interface NaiveSafeguard {
   readonly met: (h: Helpers, s: Services) => boolean;
 }
 
-const own = (h: Helpers): boolean => h.is('returnBasis', 'voluntary', 'assisted-voluntary');
-const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary');
+const own = (h: Helpers): boolean => h.is('returnBasis', 'voluntary', 'assisted-voluntary') && h.is('coercionSigns', 'no');
+export const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary') || h.maybe('coercionSigns');
+const noResponsibleState = (h: Helpers): boolean => h.notshown('responsibleStateTransfer') || h.notshown('euAsylumRules');
+const thirdCountry = (h: Helpers): boolean => h.notshown('ownCountry') && noResponsibleState(h);
+const traffickersNear = (h: Helpers): boolean => h.maybe('traffickersAtDestination') || h.maybe('traffickersCanLocate');
 const mayOwn = (h: Helpers): boolean => h.may('returnBasis', 'voluntary', 'assisted-voluntary');
 
 /** See docs/reference/generated/rulebook.md, row by row; `against` is what ADR 0011 adds to it. */
@@ -71,8 +74,11 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-09': {
     bar: false,
     applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion') || h.flag('placeWarned') || h.against('EV-06'),
-    met: (h) =>
-      h.ev('EV-06') && (h.is('relocationViable', 'yes') || (h.is('traffickersAtDestination', 'no') && h.is('traffickersCanLocate', 'no'))),
+    met: (h, s) => {
+      const relocates = h.is('relocationViable', 'yes') && h.is('recruitedInReturnRegion', 'no');
+      const isOutOfReach = h.is('traffickersAtDestination', 'no') && h.is('traffickersCanLocate', 'no');
+      return h.ev('EV-06') && (relocates || isOutOfReach || (own(h) && h.ev('EV-02') && h.ev('EV-03') && s.has('SV-18')));
+    },
   },
   // Weak protection
   'SG-10': {
@@ -144,7 +150,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-20': {
     bar: true,
     applies: (h) =>
-      (h.may('asylumStatus', 'wishes-to-claim', 'pending', 'appeal-pending') && h.notshown('responsibleStateTransfer')) ||
+      (h.may('asylumStatus', 'wishes-to-claim', 'pending', 'appeal-pending') && noResponsibleState(h)) ||
       (enforced(h) && h.may('asylumStatus', 'protected')),
     met: () => false,
   },
@@ -223,7 +229,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
     bar: true,
     applies: (h) => h.maybe('isChild') || h.maybe('dependentChildren') || h.against('EV-18'),
     // Also for a child who travels along (ADR 0011).
-    met: (h) => h.is('bestInterestsOutcome', 'for-return') && h.ev('EV-18'),
+    met: (h) => h.is('bestInterestsOutcome', 'for-return') && h.ev('EV-18') && (own(h) || h.is('decisionWeighedChild', 'yes')),
   },
   // Guardian and voice
   'SG-31': {
@@ -242,7 +248,8 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.is('careArrangement', 'confirmed') &&
       (h.is('familyAssessment', 'positive') || h.is('receivingGuardian', 'yes')) &&
       h.ev('EV-04') &&
-      h.ev('EV-20'),
+      h.ev('EV-20') &&
+      (own(h) || h.is('receptionVerifiedFirst', 'yes')),
   },
   // Orientation
   'SG-33': {
@@ -349,5 +356,35 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
     bar: false,
     applies: (h) => h.atLeast('overall', 'critical') && enforced(h),
     met: (h) => h.is('realRiskOfHarm', 'no') && h.ev('EV-01') && h.ev('EV-03') && h.ev('EV-31') && h.ev('EV-34'),
+  },
+  // Lone child, enforced return to a third country
+  'SG-47': {
+    bar: true,
+    applies: (h) => h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied') && enforced(h) && thirdCountry(h),
+    met: () => false,
+  },
+  // Enforced return to a third country
+  'SG-48': {
+    bar: false,
+    applies: (h) => enforced(h) && thirdCountry(h),
+    met: (h) => h.is('onwardRiskAssessed', 'yes') && h.ev('EV-01') && h.ev('EV-34'),
+  },
+  // Own wish, to the region of recruitment
+  'SG-49': {
+    bar: false,
+    applies: (h) => mayOwn(h) && h.maybe('recruitedInReturnRegion') && traffickersNear(h),
+    met: (h) => h.ev('EV-02') && h.ev('EV-34'),
+  },
+  // Enforced return towards the traffickers
+  'SG-50': {
+    bar: false,
+    applies: (h) => enforced(h) && (h.maybe('exploitedAtDestination') || traffickersNear(h)),
+    met: (h) => h.ev('EV-34'),
+  },
+  // Private life after a long stay
+  'SG-51': {
+    bar: false,
+    applies: (h) => enforced(h) && h.over('yearsAway', 4),
+    met: () => false,
   },
 };

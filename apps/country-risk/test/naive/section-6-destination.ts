@@ -80,26 +80,34 @@ function isFresh({ indicator, referenceEnd }: Measured, months: number, today: s
   return today <= new Date(Date.UTC(thenYear, thenMonth, last)).toISOString().slice(0, 10);
 }
 
-/** Worst of the fresh indicators. Extreme by deaths needs ten of a million inhabitants; not knowing how many it was then, the worse stands. */
-function dimensionLevel(dimension: string, measured: readonly Measured[], today: string): string {
-  const rates = measured.filter((one) => one.indicator === 'ucdp-deaths-per-million' && isFresh(one, 24, today));
+/** Worst of the indicators, stale ones too; null without any. Extreme by deaths needs ten of a million inhabitants; not knowing how many it was then, the worse stands. */
+function worstLevel(dimension: string, measured: readonly Measured[]): string | null {
+  const rates = measured.filter((one) => one.indicator === 'ucdp-deaths-per-million');
   const levels = measured.flatMap((one) => {
     const rule = INDICATORS[one.indicator];
-    if (rule?.dimension !== dimension || !isFresh(one, rule.months, today)) return [];
+    if (rule?.dimension !== dimension) return [];
     const level = rule.level(one.value);
     const rate = rates.find(({ referenceEnd }) => referenceEnd >= one.referenceEnd);
     const isRare =
       one.indicator === 'ucdp-deaths' && level === 'extreme' && typeof rate?.value === 'number' && rate.value >= 0 && rate.value < 10;
     return [isRare ? 'high' : level];
   });
-  return WORST_FIRST.find((level) => levels.includes(level)) ?? 'unknown';
+  return WORST_FIRST.find((level) => levels.includes(level)) ?? null;
 }
 
-/** First match; an unknown dimension counts as one `high`. */
-export function naiveDestinationLevel(levels: Readonly<Record<string, string | undefined>>): string {
+/** Only a fresh value of its scale makes a dimension known. */
+function dimensionLevel(dimension: string, measured: readonly Measured[], today: string): string {
+  const fresh = measured.filter((one) => isFresh(one, INDICATORS[one.indicator]?.months ?? 0, today));
+  return worstLevel(dimension, fresh) === null ? 'unknown' : (worstLevel(dimension, measured) ?? 'unknown');
+}
+
+/** First match; an unknown dimension counts as one `high`, and as `extreme` too if a stale figure of it is. */
+export function naiveDestinationLevel(levels: Readonly<Record<string, string | undefined>>, measured: readonly Measured[] = []): string {
+  if (measured.length > 0 && naiveDestinationLevel(levels) === 'unknown') return 'unknown';
   const of = (code: string): string => levels[code] ?? 'unknown';
-  const count = (codes: readonly string[], ...wanted: string[]): number => codes.filter((code) => wanted.includes(of(code))).length;
-  if (of('D1') === 'extreme' || count(PROTECTION, 'extreme') >= 2) return 'extreme';
+  const count = (codes: readonly string[], ...wanted: string[]): number =>
+    codes.filter((code) => wanted.includes(of(code)) || (wanted.includes('extreme') && worstLevel(code, measured) === 'extreme')).length;
+  if (count(['D1'], 'extreme') === 1 || count(PROTECTION, 'extreme') >= 2) return 'extreme';
   if (['D1', 'D2', 'D3'].some((code) => of(code) === 'unknown') || count(DIMENSIONS, 'unknown') >= 3) return 'unknown';
   if (of('D1') === 'high' || count(PROTECTION, 'extreme') >= 1) return 'high';
   if (count(PROTECTION, 'high', 'unknown') >= 2 || count(CONDITION, 'extreme') >= 2) return 'high';

@@ -51,6 +51,7 @@ export function writeOut(input: ExampleInput): NaiveCase {
     listed: evidence.filter((one) => typeof one === 'string'),
     evidence: evidence.flatMap((one) => (typeof one === 'string' ? [] : [{ ...record, ...one }])),
     persons: (input.persons ?? []).map((person): CodedPerson => ({ ...NOBODY_KNOWS, ...person })),
+    state: input.state,
     today,
     window,
     destinationLevel: level ?? 'unknown',

@@ -2,7 +2,7 @@ import type { EvidenceKind } from './evidence.js';
 import type { Role } from './process.js';
 import { CONTROL_METHODS, EDUCATION_LEVELS, EXPLOITATION_TYPES } from './trafficking.js';
 
-/** Who may establish a fact (docs/concepts/risk-review.md). `system` = derived by intake and refused in requests. */
+/** Who may establish a fact (docs/concepts/risk-review.md). `system` = derived by intake or the review, and refused in requests. */
 export type FactAuthor =
   | 'officer'
   | 'competent-authority'
@@ -102,6 +102,8 @@ export const FACTS = {
   stateless: { code: 'F-ID-10', kind: 'tri', by: ['officer', 'lawyer'], evidence: 'EV-28', dataClass: 'C' },
   /** list ISO 639 */
   languages: { code: 'F-ID-11', kind: 'languages', by: ['counsellor'], dataClass: 'C' },
+  /** of nationality or of former habitual residence; the review reads it as yes for a national */
+  ownCountry: { code: 'F-ID-13', kind: 'tri', by: ['officer', 'lawyer'], evidence: 'EV-28', dataClass: 'C' },
   // trafficking experience
   exploitationTypes: {
     code: 'F-TX-01',
@@ -144,6 +146,8 @@ export const FACTS = {
   recruitedInReturnRegion: { code: 'F-TX-12', kind: 'tri', by: ['system'], dataClass: 'B' },
   /** an oath or ritual the person still fears */
   boundByOath: { code: 'F-TX-13', kind: 'tri', by: ['counsellor'], evidence: 'EV-01', dataClass: 'B' },
+  /** derived by the review from traffickingPlaces */
+  exploitedAtDestination: { code: 'F-TX-14', kind: 'tri', by: ['system'], evidence: 'EV-07', dataClass: 'B' },
   // family and social
   /** recruiting, selling, profiting */
   familyInvolved: { code: 'F-FS-01', kind: 'tri', by: ['counsellor', 'competent-authority'], evidence: 'EV-01', dataClass: 'B' },
@@ -167,6 +171,8 @@ export const FACTS = {
   /** any safe relative, friend, community */
   networkAtDestination: { code: 'F-FS-10', kind: 'tri', by: ['counsellor', 'partner'], evidence: 'EV-01', dataClass: 'C' },
   yearsAway: { code: 'F-FS-11', kind: 'integer', by: ['officer'], dataClass: 'D' },
+  /** mother of a baby under 6 months, or cohabiting husband of such a mother or of a pregnant woman */
+  newParent: { code: 'F-FS-12', kind: 'tri', by: ['officer', 'lawyer'], evidence: 'EV-14', dataClass: 'B' },
   // health
   travelFitness: {
     code: 'F-HE-01',
@@ -176,7 +182,7 @@ export const FACTS = {
     evidence: 'EV-17',
     dataClass: 'B',
   },
-  /** without treatment: rapid irreversible decline, intense suffering, much shorter life */
+  /** without treatment: rapid irreversible decline, intense suffering, much shorter life, or a rapid, significant and permanent increase in pain */
   seriousIllness: { code: 'F-HE-02', kind: 'tri', by: ['physician'], evidence: 'EV-16', dataClass: 'B' },
   /** medical treatment or medicine; counselling alone is no */
   treatmentOngoing: { code: 'F-HE-03', kind: 'tri', by: ['physician'], evidence: 'EV-16', dataClass: 'B' },
@@ -234,6 +240,10 @@ export const FACTS = {
     dataClass: 'B',
   },
   receivingGuardian: { code: 'F-CH-08', kind: 'tri', by: ['partner'], evidence: 'EV-20', dataClass: 'C' },
+  /** the return decision itself weighed each child's best interests and family life */
+  decisionWeighedChild: { code: 'F-CH-09', kind: 'tri', by: ['officer', 'lawyer', 'guardian'], evidence: 'EV-10', dataClass: 'C' },
+  /** reception at the destination was verified before the return decision */
+  receptionVerifiedFirst: { code: 'F-CH-10', kind: 'tri', by: ['officer', 'lawyer', 'guardian'], evidence: 'EV-10', dataClass: 'C' },
   // legal and proceedings
   asylumStatus: {
     code: 'F-LP-01',
@@ -309,9 +319,12 @@ export const FACTS = {
   /** charge, conviction or fine here for compelled acts */
   compelledOffences: { code: 'F-LP-13', kind: 'tri', by: ['lawyer'], evidence: 'EV-11', dataClass: 'B' },
   entryBan: { code: 'F-LP-14', kind: 'tri', by: ['officer'], evidence: 'EV-11', dataClass: 'C' },
+  /** also if required to stay at a border site or in a transit zone */
   detained: { code: 'F-LP-15', kind: 'tri', by: ['officer'], dataClass: 'C' },
   /** the destination has accepted, for this person and in writing, to take over the open claim */
   responsibleStateTransfer: { code: 'F-LP-16', kind: 'tri', by: ['officer', 'lawyer'], evidence: 'EV-09', dataClass: 'C' },
+  /** derived by the review: the destination, and the returning State if known, share the EU rules on responsibility for asylum claims */
+  euAsylumRules: { code: 'F-LP-17', kind: 'tri', by: ['system'], dataClass: 'C' },
   // consent and voluntariness
   returnBasis: {
     code: 'F-CO-01',
@@ -357,6 +370,7 @@ export const FACTS = {
   },
   /** any sign of trafficking, removal or detention */
   documentMarking: { code: 'F-DT-02', kind: 'tri', by: ['officer'], evidence: 'EV-28', dataClass: 'C' },
+  /** that the person applied for asylum is more than identity, even after a refusal */
   disclosureToOrigin: {
     code: 'F-DT-03',
     kind: 'enum',
@@ -404,6 +418,8 @@ export const FACTS = {
   alternativesReviewed: { code: 'F-PR-06', kind: 'tri', by: ['officer', 'lawyer'], evidence: 'EV-14', dataClass: 'C' },
   /** yes if F-PR-04 or F-PR-05 is yes (only this leaves `intake`) */
   exposedGroup: { code: 'F-PR-07', kind: 'disclosure', by: ['system'], dataClass: 'B' },
+  /** the assessment covers detention at the destination and onward removal to the country of origin */
+  onwardRiskAssessed: { code: 'F-PR-08', kind: 'tri', by: ['competent-authority', 'lawyer'], evidence: 'EV-01', dataClass: 'C' },
   // economic situation
   /** own, safe, for at least 6 months */
   safeHousing: { code: 'F-EC-01', kind: 'tri', by: ['counsellor', 'partner'], evidence: 'EV-04', dataClass: 'C' },
@@ -490,6 +506,7 @@ export const PENDING_VALUES: Readonly<Partial<Record<FactName, readonly string[]
   consentUnderstood: ['no'],
   timeToDecide: ['no'],
   arrivalMet: ['no'],
+  onwardRiskAssessed: ['no'],
 };
 
 /**

@@ -60,10 +60,18 @@ export const SAFEGUARDS = {
   'SG-44': { title: 'High or critical level, or a child', effect: 'senior-review', lift: 'senior-note' },
   'SG-45': { title: 'Two grave factors established or more', effect: 'absolute-bar', lift: 'none' },
   'SG-46': { title: 'Critical level and enforced', effect: 'senior-review', lift: 'senior-note' },
+  'SG-47': { title: 'Lone child, enforced return to a third country', effect: 'absolute-bar', lift: 'none' },
+  'SG-48': { title: 'Enforced return to a third country', effect: 'senior-review', lift: 'senior-note' },
+  'SG-49': { title: 'Own wish, to the region of recruitment', effect: 'senior-review', lift: 'senior-note' },
+  'SG-50': { title: 'Enforced return towards the traffickers', effect: 'senior-review', lift: 'senior-note' },
+  'SG-51': { title: 'Private life after a long stay', effect: 'advisory', lift: 'none' },
 } as const satisfies Record<`SG-${string}`, { title: string; effect: SafeguardEffect; lift: 'none' | 'L1' | 'senior-note' }>;
 
 export type SafeguardCode = keyof typeof SAFEGUARDS;
 export const SAFEGUARD_CODES = Object.keys(SAFEGUARDS) as SafeguardCode[];
+
+/** Safeguards that the rulebooks of releases 0.1.0 and 0.2.0 lack. A review under such a rulebook is complete without them. */
+export const LATER_SAFEGUARDS: readonly string[] = ['SG-47', 'SG-48', 'SG-49', 'SG-50', 'SG-51'] satisfies SafeguardCode[];
 
 /** Codes of safeguards that a State adds to the core; which there are, only the rulebook knows. */
 export const SAFEGUARD_OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;

@@ -17,6 +17,8 @@ const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   ]),
   ...saying('no', ['treatmentAccessible', 'canDecide', 'stateProtection', 'relocationViable', 'safeHousing', 'networkAtDestination']),
   ...saying('no', ['shareWithPartner', 'shareWithOriginAuthorities', 'responsibleStateTransfer']),
+  ...saying('no', ['ownCountry', 'decisionWeighedChild', 'receptionVerifiedFirst']),
+  newParent: ['yes'],
   monitoringChoice: ['declined'],
   asylumStatus: ['protected'],
   returnDecision: ['annulled'],

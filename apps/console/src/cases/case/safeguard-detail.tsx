@@ -74,7 +74,7 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
         ))}
       {mayLift && <Waiver planned={planned} open={open} />}
       <Spoiler maxHeight={0} showLabel={t('safeguard.sources')} hideLabel={t('safeguard.hide-sources')}>
-        <Citations code={open.code} abbreviated={open.source} />
+        <Citations code={open.code} abbreviated={open.source} asOf={planned.review?.asOf} />
         {roles.some((role) => WORLD.roles.includes(role)) && (
           <Anchor component={Link} href={`/rulebook/${open.code}`} size="sm">
             {t('safeguard.rule')}

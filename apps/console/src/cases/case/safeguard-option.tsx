@@ -22,6 +22,7 @@ const CONSENT = 'EV-12';
 const DERIVED_FROM: Readonly<Record<string, readonly string[] | undefined>> = {
   isChild: ['EV-28'],
   recruitedInReturnRegion: ['EV-07'],
+  exploitedAtDestination: ['EV-07'],
   timeToDecide: ['EV-11', 'EV-13', CONSENT],
 };
 

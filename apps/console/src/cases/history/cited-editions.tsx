@@ -4,13 +4,15 @@ import { api } from '../../shared/api/client.js';
 import type { Destination } from './review-diff.js';
 import { ReviewExtensions } from './review-extensions.js';
 
-/** The editions of country data that a review relied on, once each. Stale values were not relied on. */
+/** The editions of country data that a review relied on, once each. A stale value counts only where it kept a level. */
 export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
   const { t } = useTranslation('world');
   const { data } = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId } } });
   const destination: Destination | undefined = data?.destination;
   const values = (destination?.dimensions ?? []).flatMap(({ indicators }) => indicators);
-  const editions = new Map(values.filter(({ fresh }) => fresh).map((one) => [[one.publisher, one.edition, one.origin].join('\n'), one]));
+  const editions = new Map(
+    values.filter(({ fresh, level }) => fresh || Boolean(level)).map((one) => [[one.publisher, one.edition, one.origin].join('\n'), one]),
+  );
   if (editions.size === 0) return null;
   return (
     <div>

@@ -12,7 +12,7 @@ function figuresBehind({ dimensions = [], level }: Destination, conditions: read
   const isOverall = conditions.some((condition) => condition.includes('r.overall'));
   return dimensions
     .filter((dimension) => named.has(dimension.code) || (isOverall && dimension.level === level))
-    .flatMap((dimension) => dimension.indicators.filter((indicator) => indicator.fresh && indicator.level === dimension.level))
+    .flatMap((dimension) => dimension.indicators.filter((indicator) => indicator.level === dimension.level))
     .slice(0, MOST);
 }
 

@@ -17008,6 +17008,8 @@ export interface paths {
                     digest?: string;
                     /** @description Shows the rules as they apply to this State's authorities */
                     state?: string;
+                    /** @description The day for which sources are marked as in force. Default: today */
+                    on?: string;
                 };
                 header?: never;
                 path?: never;
@@ -17103,6 +17105,8 @@ export interface paths {
                     digest?: string;
                     /** @description Shows the rules as they apply to this State's authorities */
                     state?: string;
+                    /** @description The day for which sources are marked as in force. Default: today */
+                    on?: string;
                     search?: string;
                     effect?: "absolute-bar" | "blocks" | "senior-review" | "advisory";
                     group?: string;
@@ -17154,6 +17158,8 @@ export interface paths {
                     digest?: string;
                     /** @description Shows the rules as they apply to this State's authorities */
                     state?: string;
+                    /** @description The day for which sources are marked as in force. Default: today */
+                    on?: string;
                 };
                 header?: never;
                 path: {
@@ -25173,7 +25179,7 @@ export interface components {
             residual?: Record<string, never>;
             applies: components["schemas"]["DecisionView"];
             met: components["schemas"]["DecisionView"] | null;
-            sources: Record<string, never>[];
+            sources: components["schemas"]["SourceView"][];
         };
         ReviewsQuestion: Record<string, never>;
         RiskReviewReasonsQuestion: Record<string, never>;
@@ -25584,6 +25590,18 @@ export interface components {
             article?: string;
             title: string;
             verify?: boolean;
+            /**
+             * Format: date
+             * @description First day of application
+             */
+            from?: string;
+            /**
+             * Format: date
+             * @description Last day of application
+             */
+            until?: string;
+            /** @description Whether the source applies on the day of the review, or on the day asked for */
+            inForce: boolean;
         };
         SpanDto: {
             /** Format: date */

@@ -14,4 +14,4 @@ strengthens:
     sources:
       - { instrument: DE AufenthG, article: '58(1a)' }
 bibliography:
-  DE AufenthG: { title: 'Germany, Residence Act (Aufenthaltsgesetz)', verify: true }
+  DE AufenthG: { title: 'Germany, Residence Act (Aufenthaltsgesetz)' }

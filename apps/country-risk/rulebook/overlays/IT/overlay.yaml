@@ -7,20 +7,21 @@ adds:
   - code: SG-IT-01
     group: P1
     title: 'No enforced return in pregnancy or after birth'
-    question: 'Is the woman pregnant, or has she given birth within six months?'
+    question: 'Is the person pregnant, the mother of a baby under six months, or the cohabiting husband of either?'
     explanation: >-
       Italian law forbids the expulsion of a pregnant woman, and of the mother of a newborn child whom she cares for, for six months
-      after the birth; fitness to travel does not lift that. The vocabulary knows a recent birth for eight weeks: until six months are
-      over, the authority looks itself.
+      after the birth; fitness to travel does not lift that. The Constitutional Court extended the ban to the husband who lives
+      with her.
     remedy: >-
-      None while it lasts: the return is put off. A return of her own wish is not an expulsion.
+      None while it lasts: the return is put off. A return of the person's own wish is not an expulsion.
     effect: absolute-bar
     lift: none
     applies: >-
-      enforced && may(f.pregnancy, ['early', 'late', 'recent-birth'])
+      enforced && (may(f.pregnancy, ['early', 'late', 'recent-birth']) || maybe(f.newParent))
     met: false
     sources:
       - { instrument: IT TUI, article: '19(2)(d)' }
+      - { instrument: IT 376/2000 }
   - code: SG-IT-02
     group: P4
     title: 'No enforced return of a child without its parent'
@@ -36,10 +37,10 @@ adds:
       enforced && maybe(f.isChild) && may(f.childSituation, ['separated', 'unaccompanied'])
     met: false
     sources:
-      - { instrument: IT TUI, article: '19(2)(a)' }
+      - { instrument: IT TUI, article: '19(2)(a)', verify: true }
 bibliography:
   IT TUI:
     {
       title: 'Italy, Legislative Decree No. 286 of 25 July 1998 (consolidated act on immigration); art. 13(1), public order and security of the State, is reserved there',
-      verify: true,
     }
+  IT 376/2000: { title: 'Italy, Constitutional Court, judgment No. 376 of 27 July 2000: the ban covers the cohabiting husband' }

@@ -82,7 +82,7 @@ export function nextStep(open: OpenSafeguard): { readonly whose: string; readonl
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
   const guidance = PROCESS_RULES.guidance[open.code];
   const { whose, nextStep: step } = { ...guidance, ...(open.standing === 'unanswered' && guidance.ifUnanswered) };
-  return open.standing === 'adverse'
+  return open.standing === 'adverse' && open.effect !== 'advisory'
     ? { whose, step: `An adverse finding is on file, and only later evidence of the same kind can supersede it. ${step}` }
     : { whose, step };
 }

@@ -273,7 +273,16 @@ test('F-PR-07: a disclosure makes exposedGroup, silence is not-disclosed', () =>
 
 test('the system derives exactly the facts of column s', () => {
   expect([...SYSTEM_FACTS].sort()).toEqual(
-    ['ageBand', 'isChild', 'recruitedInReturnRegion', 'dependentChildren', 'timeToDecide', 'exposedGroup'].sort(),
+    [
+      'ageBand',
+      'isChild',
+      'recruitedInReturnRegion',
+      'dependentChildren',
+      'timeToDecide',
+      'exposedGroup',
+      'exploitedAtDestination',
+      'euAsylumRules',
+    ].sort(),
   );
 });
 

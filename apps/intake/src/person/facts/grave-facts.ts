@@ -25,6 +25,8 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   childSituation: ['separated', 'unaccompanied'],
   bestInterestsOutcome: ['against-return'],
   familyAssessment: ['negative'],
+  decisionWeighedChild: ['no'],
+  receptionVerifiedFirst: ['no'],
 };
 
 const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;

@@ -23,5 +23,5 @@ test('a task addresses every safeguard that casework can satisfy', () => {
     ...parts.flatMap((part) => part.ifApplicable ?? []),
   ]);
   // An advisory against forced returns, a moratorium, the partner's services and two grave factors.
-  expect(SAFEGUARD_CODES.filter((code) => !addressed.includes(code))).toEqual(['SG-12', 'SG-14', 'SG-33', 'SG-34', 'SG-45']);
+  expect(SAFEGUARD_CODES.filter((code) => !addressed.includes(code))).toEqual(['SG-12', 'SG-14', 'SG-33', 'SG-34', 'SG-45', 'SG-51']);
 });

@@ -11,6 +11,7 @@ import {
   ISSUER_ROLES,
   isUuid,
   OWN_ACCOUNT,
+  SAFEGUARD_CODES,
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
@@ -130,13 +131,13 @@ function readSafeguards(reading: FieldReading, kinds: readonly EvidenceKind[], v
     return isNote ? reading.refuse(at, 'evidence-safeguards', 'must name the safeguards that the senior note answers') : undefined;
   }
   if (!isNote) return reading.refuse(at, 'evidence-safeguards', 'is allowed only for EV-34');
-  const codes = reading.list(value, at, 46, (code, where) =>
+  const codes = reading.list(value, at, SAFEGUARD_CODES.length, (code, where) =>
     reading.where(
       code,
       where,
       isSafeguardCode,
       'evidence-safeguards',
-      'the code of a safeguard, SG-01 to SG-46, or of a State, as SG-IT-01',
+      'the code of a safeguard, SG-01 to SG-51, or of a State, as SG-IT-01',
     ),
   );
   return codes !== undefined && codes.length === 0 ? reading.refuse(at, 'evidence-safeguards', 'must name a safeguard') : codes;

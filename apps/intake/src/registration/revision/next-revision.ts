@@ -17,6 +17,7 @@ import {
   agreedAsAdult,
   agreedForAnotherState,
   agreedIn,
+  answeredForAnotherCountry,
   nextFacts,
   notTakenOver,
   ofEarlierSituation,
@@ -176,7 +177,12 @@ export function nextRevision(
     : [];
   const kept = file.evidence.filter((record) => !retracted.includes(record.evidenceId) && !setAside.includes(record));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
-  const askedAnew = [...patch.unknown, ...notTakenOver(file, patch), ...agreedForAnotherState(file, patch)];
+  const askedAnew = [
+    ...patch.unknown,
+    ...notTakenOver(file, patch),
+    ...agreedForAnotherState(file, patch),
+    ...answeredForAnotherCountry(file, patch),
+  ];
   const counting = {
     evidence: kept,
     newDangers: file.newDangers,

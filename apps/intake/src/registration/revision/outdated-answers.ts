@@ -79,6 +79,13 @@ export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknow
   ];
 }
 
+const ABOUT_THE_DESTINATION = ['ownCountry', 'onwardRiskAssessed', 'receptionVerifiedFirst'] as const;
+
+/** Answers that cleared one country say nothing about another, so they are asked again (SG-32, SG-47, SG-48). */
+export function answeredForAnotherCountry({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
+  return leadsElsewhere(before, nextFacts(before, facts, unknown)) ? ABOUT_THE_DESTINATION.filter((name) => before[name] === 'yes') : [];
+}
+
 /** Who proves to be a child could not agree by herself that the authorities are told: her guardian is asked (SG-42). */
 export function agreedAsAdult(before: Facts, after: Facts): FactName[] {
   const isKept = before.shareWithOriginAuthorities === 'yes' && after.shareWithOriginAuthorities === 'yes';

@@ -51,6 +51,7 @@ export function Indicators({ label, indicators }: { readonly label: string; read
   const nameOf = useIndicatorName();
   const regionName = useRegionName();
   const { answerOf } = useFacts();
+  const levelOf = (isFresh: boolean, level: string): string => (isFresh ? level : t('stale-floor', { level }));
   return (
     <WideTable label={label} head={[t('indicator'), t('value'), t('level'), t('period'), t('age'), t('source')]}>
       {indicators.map((one) => (
@@ -70,7 +71,9 @@ export function Indicators({ label, indicators }: { readonly label: string; read
               {one.isAdded === true ? one.unit : answerOf(scaleOf(one.unit))}
             </Text>
           </Table.Td>
-          <Table.Td>{one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : t(`terms:level.${one.level}`)}</Table.Td>
+          <Table.Td>
+            {one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : levelOf(one.fresh, t(`terms:level.${one.level}`))}
+          </Table.Td>
           <Table.Td>{one.referencePeriod}</Table.Td>
           <Table.Td>
             {t('months', { count: Math.round(one.ageDays / DAYS_OF_A_MONTH) })}

@@ -10,6 +10,7 @@ import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
 import { useFacts } from '../../../shared/facts/facts.js';
 import { useRules } from '../../../shared/rules/rules.js';
+import { useSourceNotes } from '../../../shared/rules/source-notes.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { comma } from '../../../shared/ui/format.js';
 
@@ -21,19 +22,20 @@ const Impact = lazy(async () => ({ default: (await import('./impact.js')).Impact
 
 function Sources({ sources }: { readonly sources: Safeguard['sources'] }) {
   const { t } = useTranslation('world');
+  const notesOn = useSourceNotes();
   return (
     <section aria-labelledby="sources">
       <Title order={2} id="sources" mb="xs">
         {t('sources')}
       </Title>
       <List>
-        {sources.map(({ instrument, article, title, verify }) => (
-          <List.Item key={`${instrument} ${article ?? ''}`}>
+        {sources.map((source) => (
+          <List.Item key={`${source.instrument} ${source.article ?? ''}`}>
             <bdi lang="en">
-              {article !== undefined && <strong>{article} </strong>}
-              {title}
+              {source.article !== undefined && <strong>{source.article} </strong>}
+              {source.title}
             </bdi>
-            {verify === true && ` (${t('verify')})`}
+            {notesOn(source)}
           </List.Item>
         ))}
       </List>

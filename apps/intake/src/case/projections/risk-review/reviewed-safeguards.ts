@@ -1,4 +1,4 @@
-import { SAFEGUARD_CODES, SAFEGUARD_EFFECTS, SAFEGUARDS } from '@safeguard/contracts';
+import { LATER_SAFEGUARDS, SAFEGUARD_CODES, SAFEGUARD_EFFECTS, SAFEGUARDS } from '@safeguard/contracts';
 import type { Residual, ReviewedSafeguard, SafeguardCode, SafeguardEffect, Standing } from '@safeguard/contracts';
 
 export interface OpenEntry {
@@ -53,11 +53,11 @@ export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): Revie
   return { na, met, open, residual };
 }
 
-/** Whether each safeguard of the core is listed exactly once, and nothing twice: an absent row is no good news. */
+/** Whether each safeguard of the core that every rulebook has is listed, and nothing twice: an absent row is no good news. */
 export function isComplete({ na, met, open, residual }: ReviewedSafeguards): boolean {
   const codes = [...na, ...met, ...open.map(({ code }) => code), ...residual.map(({ code }) => code)];
   const listed = new Set(codes);
-  return listed.size === codes.length && SAFEGUARD_CODES.every((code) => listed.has(code));
+  return listed.size === codes.length && SAFEGUARD_CODES.every((code) => listed.has(code) || LATER_SAFEGUARDS.includes(code));
 }
 
 const RANK: Readonly<Record<SafeguardEffect, number>> = { advisory: 0, 'senior-review': 1, blocks: 2, 'absolute-bar': 3 };

@@ -26,10 +26,10 @@ BEGIN
     obstacles := obstacles || 'G-02'::text;
   END IF;
   IF r.review_id IS NOT NULL THEN
-    -- The review must list every core safeguard, and none twice.
+    -- The review must list every core safeguard that all rulebooks have, and none twice.
     IF
       EXISTS (
-        SELECT k.code FROM public.core_safeguard k
+        SELECT k.code FROM public.core_safeguard k WHERE k.in_every_rulebook
         EXCEPT
         SELECT l.code FROM public.listed_safeguards(r.safeguards) l
       )

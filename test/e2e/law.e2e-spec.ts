@@ -1,0 +1,184 @@
+import type { Facts } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
+import { agreedToHandover, baselineCase, caseOf, confirmed, dayFrom, inState, registered } from './cases.js';
+import { Mesh } from './mesh.js';
+
+let mesh: Mesh;
+beforeAll(async () => {
+  mesh = await Mesh.start();
+});
+afterAll(() => mesh.stop());
+
+const FORCED: Facts = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted' };
+const NO_NATIONAL: Facts = { nationalities: ['NG'], destinationAdmission: 'temporary-right' };
+const CLAIM_TAKEN_OVER: Facts = { ...NO_NATIONAL, asylumStatus: 'pending', responsibleStateTransfer: 'yes' };
+/** Her husband lives in the town where she was recruited, and the recruiter knows their address. */
+const COOK: Facts = {
+  traffickersCanLocate: 'yes',
+  traffickingPlaces: [
+    { country: 'AL', region: 'AL-11', stage: 'recruitment' },
+    { country: 'DE', stage: 'exploitation' },
+  ],
+};
+
+const record = (kind: string, issuerRole: string) => ({
+  ...{ kind, issuerRole, outcome: 'favourable', basis: 'shown' },
+  ...{ validFrom: dayFrom(mesh, 0), validUntil: dayFrom(mesh, 29) },
+});
+
+/** The complete case with a safety plan and a litigation record, once it has been reviewed. */
+async function reviewed(facts: Facts): Promise<string> {
+  const base = baselineCase(mesh, { facts }) as { evidence: object[] };
+  const caseRef = await registered(mesh, {
+    ...base,
+    evidence: [...base.evidence, record('EV-02', 'counsellor'), record('EV-10', 'lawyer')],
+  });
+  await current(caseRef);
+  return caseRef;
+}
+const current = (caseRef: string) =>
+  until(async () => {
+    const { body } = await caseOf(mesh, caseRef);
+    return body.review === null || body.reasons.includes('G-02') ? undefined : body;
+  });
+/** Open safeguards with their standing, without those that wait only for a partner. */
+async function openIn(caseRef: string): Promise<Record<string, string>> {
+  const { review } = await current(caseRef);
+  const { safeguards } = (await mesh.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body;
+  return Object.fromEntries(safeguards.filter(({ status }: any) => status === 'open').map(({ code, standing }: any) => [code, standing]));
+}
+async function act(user: Parameters<Mesh['send']>[0], method: 'post' | 'patch', caseRef: string, path: string, body: object) {
+  const { revision } = (await caseOf(mesh, caseRef)).body;
+  return mesh.send(user, method, `/api/returns/${caseRef}${path}`, body, revision);
+}
+async function seniorNote(caseRef: string, safeguards: string[]): Promise<void> {
+  const note = { ...record('EV-34', 'senior-officer'), basis: 'issued', safeguards };
+  expect((await act('selim.senior', 'post', caseRef, '/evidence', { evidence: [note] })).status).toBe(201);
+}
+const answer = async (caseRef: string, facts: Facts) =>
+  expect((await act('olga.officer', 'patch', caseRef, '', { facts })).status).toBe(200);
+const approve = (caseRef: string, answered: string[] = [], user: Parameters<Mesh['send']>[0] = 'olga.officer') =>
+  act(user, 'post', caseRef, '/decision', {
+    outcome: 'approve',
+    reasons: 'Every safeguard is satisfied and support is confirmed.',
+    answers: answered.map((code) => ({ code, text: 'Weighed with the person and their lawyer.' })),
+  });
+async function supported(caseRef: string): Promise<void> {
+  await agreedToHandover(mesh, caseRef);
+  await inState(mesh, caseRef, 'awaiting-support');
+  await confirmed(mesh, caseRef);
+  await inState(mesh, caseRef, 'ready-for-decision');
+}
+async function questionsFor(caseRef: string): Promise<string[]> {
+  const { body } = await mesh.get('olga.officer', `/api/returns/${caseRef}/tasks`);
+  return body.items.flatMap(({ parts }: any) => parts.flatMap(({ questions }: any) => questions.map(({ id }: any) => id)));
+}
+const NOT_CLEARED = { status: 409, body: { type: '/problems/not-cleared' } };
+const NEW_QUESTIONS = ['ownCountry', 'onwardRiskAssessed', 'newParent', 'decisionWeighedChild', 'receptionVerifiedFirst'];
+const newQuestionsFor = async (caseRef: string) => (await questionsFor(caseRef)).filter((id) => NEW_QUESTIONS.includes(id)).sort();
+
+describe('a country that is not the person’s own', () => {
+  test('a pending claim bars removal to a country outside the EU, although it has agreed in writing to hear the claim', async () => {
+    const caseRef = await reviewed({ ...FORCED, ...CLAIM_TAKEN_OVER, onwardRiskAssessed: 'yes' });
+    await seniorNote(caseRef, ['SG-48']);
+    expect(await openIn(caseRef)).toEqual({ 'SG-20': 'pending' });
+    expect(await approve(caseRef)).toMatchObject(NOT_CLEARED);
+  });
+
+  test('without a claim, it needs the wider assessment and a senior note', async () => {
+    const caseRef = await reviewed({ ...FORCED, ...NO_NATIONAL });
+    expect(await newQuestionsFor(caseRef)).toEqual(['newParent', 'onwardRiskAssessed', 'ownCountry']);
+    await seniorNote(caseRef, ['SG-48']);
+    expect(await openIn(caseRef)).toEqual({ 'SG-48': 'unanswered' });
+    await answer(caseRef, { ownCountry: 'no', onwardRiskAssessed: 'yes' });
+    await supported(caseRef);
+    expect((await approve(caseRef)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('that one country was the person’s home says nothing about the next destination', async () => {
+    const caseRef = await reviewed({ ...FORCED, ...NO_NATIONAL, ownCountry: 'yes' });
+    expect(await openIn(caseRef)).toEqual({});
+    await answer(caseRef, { destinationCountry: 'GE', destinationRegion: 'GE-TB' });
+    expect((await current(caseRef)).facts.ownCountry).toBeUndefined();
+  });
+});
+
+describe('going home to the town of recruitment', () => {
+  test('by choice, it reaches approval with a safety plan and a senior review, and without a waiver', async () => {
+    const caseRef = await reviewed({ ...COOK, relocationViable: 'no' });
+    expect(await openIn(caseRef)).toEqual({ 'SG-49': 'unanswered' });
+    expect(await newQuestionsFor(caseRef)).toEqual([]);
+    expect(await approve(caseRef, ['RF-11', 'RF-12'])).toMatchObject(NOT_CLEARED);
+    await seniorNote(caseRef, ['SG-49']);
+    await supported(caseRef);
+    expect((await approve(caseRef, ['RF-11', 'RF-12'])).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('enforced, it does not, although the file says that another region would be safe', async () => {
+    const caseRef = await reviewed({ ...COOK, ...FORCED, relocationViable: 'yes' });
+    await seniorNote(caseRef, ['SG-09', 'SG-49', 'SG-50']);
+    expect(await openIn(caseRef)).toEqual({ 'SG-09': 'adverse' });
+    expect((await current(caseRef)).openSafeguards.find(({ code }: any) => code === 'SG-09').lift).toBeNull();
+    const refused = await approve(caseRef, ['RF-11', 'RF-12']);
+    expect(refused).toMatchObject(NOT_CLEARED);
+    expect(JSON.stringify(refused.body.obstacles)).toContain('SG-09');
+  });
+});
+
+describe('a forced return towards the traffickers', () => {
+  test('a transfer to the responsible State, where he was held on a farm and the gangmasters operate, needs a senior review', async () => {
+    const caseRef = await reviewed({
+      ...{ ...FORCED, ...CLAIM_TAKEN_OVER, destinationCountry: 'IT', destinationRegion: 'IT-75', traffickersAtDestination: 'yes' },
+      traffickingPlaces: [
+        { country: 'NG', stage: 'recruitment' },
+        { country: 'IT', stage: 'exploitation' },
+      ],
+    });
+    const open = Object.keys(await openIn(caseRef));
+    expect(open.filter((code) => ['SG-20', 'SG-48', 'SG-50'].includes(code))).toEqual(['SG-50']);
+    expect(JSON.stringify((await approve(caseRef)).body.obstacles)).toContain('SG-50');
+  });
+
+  test('to the country of exploitation takes two people, also at the standard level', async () => {
+    const traffickingPlaces = [
+      { country: 'NG', stage: 'recruitment' },
+      { country: 'AL', stage: 'exploitation' },
+    ] as const;
+    const caseRef = await reviewed({ ...FORCED, traffickingPlaces });
+    expect([(await current(caseRef)).review.overallLevel, await openIn(caseRef)]).toEqual(['standard', { 'SG-50': 'unanswered' }]);
+    await seniorNote(caseRef, ['SG-50']);
+    await supported(caseRef);
+    expect((await approve(caseRef, [], 'selim.senior')).status).toBeGreaterThanOrEqual(403);
+    expect((await approve(caseRef)).body).toMatchObject({ state: 'approved' });
+  });
+});
+
+test('consent that is signed in a transit zone needs a second signature', async () => {
+  const caseRef = await reviewed({ detained: 'yes' });
+  await supported(caseRef);
+  expect((await approve(caseRef)).status).toBe(200);
+  expect((await caseOf(mesh, caseRef)).body.state).toBe('ready-for-decision');
+});
+
+test('the decision on a forced return after fifteen years must address private life', async () => {
+  const caseRef = await reviewed({ ...FORCED, yearsAway: 15 });
+  await supported(caseRef);
+  expect(JSON.stringify((await approve(caseRef)).body)).toContain('SG-51');
+  expect((await approve(caseRef, ['SG-51'])).body).toMatchObject({ state: 'approved' });
+});
+
+test('the review marks the law that applies on its day, and the rulebook that of any day', async () => {
+  const returnLaw = ({ safeguards }: any) =>
+    safeguards.find(({ code }: any) => code === 'SG-14').sources.filter(({ instrument }: any) => ['RD', 'RR'].includes(instrument));
+  const on = async (day: string) => returnLaw((await mesh.get('olga.officer', `/api/rulebook?on=${day}`)).body);
+  expect(await on('2027-10-16')).toMatchObject([
+    { instrument: 'RD', until: '2027-10-16', inForce: true },
+    { instrument: 'RR', from: '2027-10-17', inForce: false },
+  ]);
+  expect(await on('2027-10-17')).toMatchObject([{ inForce: false }, { inForce: true }]);
+  expect((await mesh.get('olga.officer', '/api/rulebook?on=2027-02-30')).status).toBe(422);
+  const { review } = await current(await reviewed({}));
+  expect(returnLaw((await mesh.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body)).toEqual(
+    await on(review.asOf.slice(0, 10)),
+  );
+});
