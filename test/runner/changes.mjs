@@ -27,10 +27,18 @@ function specsNear(file, specs) {
   return specs.filter((spec) => dirname(spec) === dirname(file));
 }
 
-/** All unit specs, and the service specs that lie near a change or import a changed helper. */
+/** An application depends only on itself and the libraries, and a library on no application. */
+function mayAffect(file, spec) {
+  const [top, name] = spec.split('/');
+  if (file.startsWith('libs/') || file === 'package-lock.json') return true;
+  return top === 'apps' ? file.startsWith(`apps/${name}/`) : top !== 'libs';
+}
+
+/** The unit specs that a change may affect, and the service specs that lie near it or import a changed helper. */
 export function quickSpecs(changed, specs) {
   const service = specs.filter((spec) => projectOf(spec) === 'service');
   const near = changed.flatMap((file) => specsNear(file, service));
   const helped = service.filter((spec) => withHelpers(spec).some((file) => changed.includes(file)));
-  return [...new Set([...specs.filter((spec) => projectOf(spec) === 'unit'), ...near, ...helped])];
+  const unit = specs.filter((spec) => projectOf(spec) === 'unit' && changed.some((file) => mayAffect(file, spec)));
+  return [...new Set([...unit, ...near, ...helped])];
 }

@@ -35,6 +35,14 @@ test('a changed helper selects the specs that import it', () => {
   expect(serviceSpecsFor('apps/intake/test/link-setup.ts')).toContain('apps/intake/src/registration/referral-link/referral-link.spec.ts');
 });
 
+test('unit specs of another application run only after a change to a library', () => {
+  const other = 'apps/country-risk/src/rulebook/load-rulebook.spec.ts';
+  const afterIntake = quickSpecs(['apps/intake/src/decision/approval/decision.service.ts'], specs);
+  expect(afterIntake).toEqual(expect.arrayContaining(['apps/intake/src/case/state/whose-turn.spec.ts', 'test/openapi/openapi.spec.ts']));
+  expect(afterIntake).not.toContain(other);
+  expect(quickSpecs(['libs/contracts/src/vocabulary/facts.ts'], specs)).toContain(other);
+});
+
 test('a changed page of the manual selects unit specs only', () => {
   expect(quickSpecs(['docs/glossary.md'], specs)).toContain('test/docs/links.spec.ts');
   expect(serviceSpecsFor('docs/glossary.md')).toEqual([]);
