@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { membersOf, packed, unpack, verifyArchive, writeArchive } from './archive.store.js';
@@ -38,6 +39,17 @@ test('members come back as they were, and the file shows none of them', async ()
   expect(read).toEqual(contents);
   expect(readFileSync(archive).includes('Voltolini')).toBe(false);
   expect(readdirSync(join(folder, 'data'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
+});
+
+test('a backup is written to a file system whose clock is days behind', async () => {
+  const ahead = Date.now() + 3 * 86_400_000;
+  const clock = mock.method(Date, 'now', () => ahead);
+  try {
+    await writeArchive(join(folder, 'behind'), description, { first: () => Readable.from([contents.first]) }, key);
+  } finally {
+    clock.mock.restore();
+  }
+  expect(readdirSync(join(folder, 'behind'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
 });
 
 test('files come back with their paths and permissions', async () => {

@@ -74,11 +74,12 @@ async function encryptTo(file: string, content: Content, { recipient }: BackupKe
   return hash.digest('hex');
 }
 
-/** A killed backup leaves its working folder behind, and that may hold keys. */
-async function removeUnfinished(folder: string): Promise<void> {
+/** A killed backup leaves its working folder behind, and that may hold keys. Ages go by the file system's clock, which may not be ours. */
+async function removeUnfinished(folder: string, working: string): Promise<void> {
+  const now = (await stat(working)).mtimeMs;
   for (const name of (await readdir(folder)).filter((each) => each.startsWith(UNFINISHED))) {
     const path = join(folder, name);
-    if ((await stat(path)).mtimeMs < Date.now() - UNFINISHED_FOR_MS) await rm(path, { recursive: true, force: true });
+    if ((await stat(path)).mtimeMs < now - UNFINISHED_FOR_MS) await rm(path, { recursive: true, force: true });
   }
 }
 
@@ -96,7 +97,7 @@ async function createWorkingFolder(folder: string): Promise<string> {
 export async function writeArchive(folder: string, description: Description, members: Members, key: BackupKey): Promise<string> {
   const working = await createWorkingFolder(folder);
   try {
-    await removeUnfinished(folder);
+    await removeUnfinished(folder, working);
     const sha256: Record<string, string> = {};
     for (const [name, content] of Object.entries(members)) sha256[name] = await encryptTo(join(working, `${name}.age`), content(), key);
     const manifest: Manifest = { format: FORMAT, ...description, sha256 };
