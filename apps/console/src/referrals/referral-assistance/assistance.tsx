@@ -26,9 +26,16 @@ const TONES = {
   ended: 'neutral',
 } as const;
 
+/** Two services are otherwise named "at the destination". This assistance is given in the host country. */
+function useServiceName(): (code: (typeof HOST_SERVICES)[number]) => string {
+  const { t } = useTranslation(['referral-assistance', 'terms']);
+  return (code) => (code === 'SV-13' || code === 'SV-16' ? t(`service.${code}`) : t(`terms:${code}`));
+}
+
 function RequestCard({ referral, request }: SectionProps & { readonly request: Request }) {
   const { t } = useTranslation(['referral-assistance', 'terms']);
   const format = useFormat();
+  const serviceName = useServiceName();
   const { reasons } = useCommonFields();
   const { assistanceId, number, state, from, until, services, providers, nobodyFor, urgent, region, lost } = request;
   const providerOf = (code: Request['services'][number]): string =>
@@ -46,7 +53,7 @@ function RequestCard({ referral, request }: SectionProps & { readonly request: R
       )}
       <dl className="case-summary">
         {services.map((code) => (
-          <SummaryRow key={code} name={t(`terms:${code}`)}>
+          <SummaryRow key={code} name={serviceName(code)}>
             <bdi>{providerOf(code)}</bdi>
           </SummaryRow>
         ))}
@@ -70,6 +77,7 @@ function RequestCard({ referral, request }: SectionProps & { readonly request: R
 
 function NewRequest({ referral, found: { proposal, country, sharesContact, items } }: SectionProps & { readonly found: Requests }) {
   const { t } = useTranslation(['referral-assistance', 'terms']);
+  const serviceName = useServiceName();
   const regions = districtsOf(country);
   return (
     <Card title={t('title')}>
@@ -91,7 +99,7 @@ function NewRequest({ referral, found: { proposal, country, sharesContact, items
                   name: 'services',
                   kind: 'choices',
                   label: t('services'),
-                  options: optionsOf(HOST_SERVICES, (code) => t(`terms:${code}`)),
+                  options: optionsOf(HOST_SERVICES, serviceName),
                 },
                 { name: 'urgent', kind: 'flag', label: t('urgent'), hint: t('urgent.hint') },
                 { name: 'children', kind: 'count', label: t('children'), isOptional: true },
