@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
+import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
 import { ReferralsLoader } from '../../apps/demonstration/src/referrals.loader.js';
@@ -75,11 +76,12 @@ async function alertOfMany(mesh: Mesh): Promise<string> {
     `WITH kind AS (SELECT code, (array_agg(alert_id))[1] AS one FROM alert JOIN alert_audience USING (alert_id)
          WHERE state = 'open' AND group_id IS NULL AND NOT is_group AND tag = 'monitor' GROUP BY code ORDER BY count(*) DESC LIMIT 1),
        told AS (INSERT INTO alert (alert_id, dedupe_key, code, severity, country, reasons, audience, raised_at, acknowledge_by, is_group)
-         SELECT gen_random_uuid(), 'storm:example', a.code, severity, country, '{}', audience, now(), acknowledge_by, true
+         SELECT $1::uuid, 'storm:example', a.code, severity, country, '{}', audience, now(), acknowledge_by, true
            FROM alert a JOIN kind ON one = alert_id RETURNING alert_id AS id),
        heard AS (INSERT INTO alert_audience (tag, raised_at, alert_id, severity)
          SELECT tag, now(), id, severity FROM told, alert_audience JOIN kind ON one = alert_id)
      SELECT id FROM told`,
+    [newId()], // the console recognises new alerts by their time-ordered ids
   );
   await mesh.rows(
     'notification',

@@ -1,5 +1,5 @@
 import { FULL_RUN, inFullRun } from '@safeguard/testing';
-import { ready } from '../../e2e/cases.js';
+import { dayFrom, ready } from '../../e2e/cases.js';
 import type { Mesh } from '../../e2e/mesh.js';
 import { answerWith, neverSpoilt } from '../answers.js';
 import { cutShort, show, sticksOut } from '../browser.js';
@@ -147,6 +147,12 @@ export function accessibilityChecks(scene: () => Scene): void {
         .first()
         .waitFor();
       await findsNothing(page, '/events', 'all');
+
+      const note = { outcome: 'favourable', dated: dayFrom(consoles.mesh, 0), summary: 'Invented for this test.', source: 'Invented' };
+      expect((await consoles.mesh.send('ana.analyst', 'post', '/api/countries/IS/region-notes', note)).status).toBe(201);
+      await show(page, '/countries/IS');
+      await page.getByText(note.summary).waitFor();
+      await findsNothing(page, '/countries/IS', 'note');
 
       // A table's layout comes back only after an upload, and must be left intact until the last choice.
       await page.unrouteAll({ behavior: 'ignoreErrors' });
