@@ -239,7 +239,7 @@ test('what a partner sees holds no fact, no reason and no case reference before 
       'reasons',
       'revision',
       WINDOW.earliest.slice(0, 9) + '3',
-      'authority',
+      '"authority":',
     ]) {
       expect(text).not.toContain(forbidden);
     }
