@@ -516,11 +516,12 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await untell.waitFor({ state: 'detached' });
     await openTab(counsellor, 'decision');
     await tell.waitFor();
-    expect(await counsellor.getByRole('region', { name: /^(Journey|Documents)$/ }).count()).toBe(0);
+    await counsellor.getByRole('heading', { name: saying('journey:step.booked') }).waitFor();
+    expect(await counsellor.getByText('XX 124').count()).toBe(0);
 
     await post(`${path}/stop`, { reasons }, 'mona.monitor');
     const lawyer = await consoles.at('rita.representative', `${path}/decision`);
-    const journey = lawyer.getByRole('region', { name: 'Journey', exact: true });
+    const journey = lawyer.getByRole('region', { name: saying('journey:timeline') });
     await journey.getByRole('button').click();
     await journey.getByText('+1 555 0100').waitFor();
     await openTab(lawyer, 'tasks');
@@ -635,17 +636,15 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     }
     const day = dayFrom(mesh, 21);
     const page = await consoles.at('olga.officer', `/returns/${hers}/decision`);
-    const journey = page.getByRole('region', { name: 'Journey', exact: true });
+    const journey = page.getByRole('region', { name: saying('journey:timeline') });
     await journey.getByText(/another authority holds one member’s case/).waitFor();
-    await journey.getByRole('button', { name: 'Plan the journey' }).click();
     await journey.getByLabel(caseNumberOf(sister)).check();
-    const leg = { From: 'Vienna', To: 'Tirana', 'Flight or carrier': 'XX 123', Organisation: 'ngo-harbour', Telephone: '+1 555 0100' };
+    const leg = { From: 'Vienna', To: 'Tirana', 'Flight or carrier': 'XX 123' };
     for (const [name, value] of Object.entries(leg)) await journey.getByRole('textbox', { name, exact: true }).fill(value);
     await journey.getByLabel('Country of departure').selectOption('AT');
     await journey.getByLabel('Time zone of departure').selectOption('Europe/Vienna');
     await journey.getByLabel('Departure (local time)').fill(`${day}T06:00`);
     await journey.getByLabel('Arrival (local time)').fill(`${day}T08:00`);
-    await journey.getByLabel('Who receives the person there?').fill('Duty desk');
     await journey.getByRole('button', { name: 'Plan the journey' }).click();
     await journey.getByRole('link', { name: caseNumberOf(sister) }).waitFor();
     const add = journey.getByRole('button', { name: 'Add family to this journey' });

@@ -343,7 +343,7 @@ describe('what an open page shows', () => {
       page = await consoles.at('olga.officer', '/nowhere');
       await alter('**/departure', lookAt('papers-and-plan'));
       await show(page, `/returns/${caseRef}/decision`);
-      const answer = (word: string) => page.getByRole('button', { name: `who will meet them? ${word}` });
+      const answer = (word: string) => page.getByRole('radiogroup', { name: 'who will meet them?' }).getByLabel(word);
       expect(await answer('Yes').isEnabled()).toBe(true);
       await mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(mesh, 'Night desk') }, 1);
       await said('journey:rebooked').waitFor();
@@ -351,7 +351,8 @@ describe('what an open page shows', () => {
       await show(page, `/returns/${caseRef}/decision`);
       expect([await answer('Yes').isEnabled(), await answer('No').isEnabled()]).toEqual([false, true]);
       await said('case:changed.read').click();
-      const [sent] = await Promise.all([page.waitForRequest(/rechecks$/), answer('Yes').click()]);
+      await answer('Yes').check();
+      const [sent] = await Promise.all([page.waitForRequest(/rechecks$/), said('journey:check.save').click()]);
       expect(sent.postDataJSON().readJourneys).toEqual([`${body.journeyId}:2`]);
     });
 

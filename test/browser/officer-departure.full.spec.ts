@@ -113,16 +113,11 @@ describe('from registration to follow-up', () => {
     await hands.press(say('papers:told.understood'));
     await hands.write(say('papers:told.interpreter'), HOSTILE);
     await hands.press(say('papers:told.save'));
-    await page.getByText(say('papers:told.done')).waitFor();
-    await hands.press(say('papers:back'));
-
-    await follow('sharing-consent');
     await page.getByRole('button', { name: say('journey:plan') }).waitFor();
     await hands.press(say('journey:plan'));
     const day = dayFrom(mesh, 21);
     const typed = (hour: string): string => (isOnPhone ? `${day}T${hour}:00` : dateTyped(day));
     for (const field of ['from', 'to', 'carrier'] as const) await hands.write(say(`journey:${field}`), `${field} ${HOSTILE}`);
-    await hands.write(say('journey:fromCountry'), isOnPhone ? 'AT' : 'Austria');
     for (const [field, hour] of [
       ['departsLocal', '10'],
       ['arrivesLocal', '14'],
@@ -133,9 +128,9 @@ describe('from registration to follow-up', () => {
         await page.keyboard.press('ArrowRight');
         await page.keyboard.type(hour === '14' ? '0200P' : '1000A');
       }
+      if (field === 'departsLocal') await hands.write(say('journey:fromCountry'), isOnPhone ? 'AT' : 'Austria');
     }
-    for (const field of ['name', 'organisation'] as const) await hands.write(say(`journey:${field}`), `${field} ${HOSTILE}`);
-    await hands.write(say('journey:phone'), '+1 555 0100');
+    await hands.write(say('journey:name.optional'), `name ${HOSTILE}`);
     await findNoBarrier();
     await hands.press(say('journey:plan'));
     await page.getByText(say('journey:received-by')).or(page.getByText(/[→←]/)).first().waitFor();
@@ -150,7 +145,7 @@ describe('from registration to follow-up', () => {
     await hands.write(say('oversight:consent.document'), 'form 12');
     await hands.press(agreement);
     await page.getByRole('button', { name: agreement }).waitFor({ state: 'detached' });
-    expect(await tracesOf(page)).not.toMatch(/Invented|onerror|2001-05-06|1 555 0100/);
+    expect(await tracesOf(page)).not.toMatch(/Invented|onerror|2001-05-06|1 555 0101/);
     return caseRef;
   }
 
@@ -188,17 +183,15 @@ describe('from registration to follow-up', () => {
         const page = await consoles.at('olga.officer', `/returns/${caseRef}`, { language, width: isOnPhone ? 360 : 1_200 });
         const hands = isOnPhone ? fingerOn(page) : keyboardOf(page);
         await nextStep(page).getByText(saying('case-page:go.checks', language)).click();
-        await page.getByText(saying('journey:before-leaving', language)).waitFor();
-        const answers = { consent: 'yes', fitness: 'yes', litigation: 'no', 'papers-and-plan': 'yes' };
-        for (const [asked, answer] of Object.entries(answers)) {
-          const question = saying(`reasons:${asked}`, language).source.replace('(?: \\*)?$', '');
-          const good = new RegExp(`${question} ${saying(`journey:${answer}`, language).source.slice(1)}`);
-          await hands.press(good);
-          await page.getByRole('button', { name: good }).waitFor({ state: 'detached' });
-        }
+        const yes = page
+          .getByRole('form', { name: saying('journey:before-leaving', language) })
+          .getByLabel(saying('journey:yes', language));
+        await yes.first().waitFor();
+        for (const each of await yes.all()) await (isOnPhone ? each.check() : hands.press(saying('journey:yes')));
+        await hands.press(saying('journey:check.save', language));
         await page.getByText(saying('journey:nothing-left', language)).waitFor();
         if (isOnPhone) expect(await barriers(page)).toEqual([]);
-        await hands.press(saying('journey:depart', language));
+        await hands.press(saying('journey:depart.confirm', language));
         await openTab(page, 'overview');
         await page.getByText(saying('case:answer.departed', language)).waitFor();
       }
@@ -308,13 +301,12 @@ describe('from registration to follow-up', () => {
 
     await choose('journey');
     const day = dayFrom(mesh, 21);
-    const leg = { From: 'Vienna', To: 'Tirana', 'Flight or carrier': 'XX 123', Organisation: 'ngo-harbour', Telephone: '+1 555 0100' };
+    const leg = { From: 'Vienna', To: 'Tirana', 'Flight or carrier': 'XX 123' };
     for (const [label, value] of Object.entries(leg)) await page.getByRole('textbox', { name: label, exact: true }).fill(value);
     await page.getByLabel('Country of departure').selectOption('AT');
     await page.getByLabel('Region of arrival').selectOption('AL-11');
     await page.getByLabel('Departure (local time)').fill(`${day}T10:00`);
     await page.getByLabel('Arrival (local time)').fill(`${day}T14:00`);
-    await page.getByLabel('Who receives the person there?').fill('Duty desk');
     await page.getByRole('button', { name: 'Plan the journey' }).click();
     await isDone();
     return cases;

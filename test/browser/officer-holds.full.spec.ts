@@ -54,8 +54,10 @@ describe('holds, waivers and families', () => {
     await page.route(/rechecks$/, (route) => route.continue());
     const sent = page.waitForRequest(/rechecks$/);
     await page
-      .getByRole('button', { name: 'Are the travel documents and plan in order, and does the person know who will meet them? Yes' })
-      .click();
+      .getByRole('radiogroup', { name: saying('reasons:papers-and-plan') })
+      .getByLabel('Yes')
+      .check();
+    await page.getByRole('button', { name: saying('journey:check.save') }).click();
     expect((await sent).postDataJSON().readJourneys).toHaveLength(0);
     await openTab(page, 'overview');
     await nextStep(page).getByText(saying('case-page:go.check')).click();

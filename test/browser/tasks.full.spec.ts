@@ -208,6 +208,7 @@ test(
     expect((await mesh.get('omar.officer', `/api/returns/${caseRef}/departure`)).body.obstacles).toEqual([]);
     const atGate = await consoles.at('omar.officer', `/returns/${caseRef}/decision`);
     await atGate.getByRole('button', { name: saying('journey:depart') }).click();
+    await atGate.getByRole('button', { name: saying('journey:depart.confirm') }).click();
     await inState(mesh, caseRef, 'departed');
 
     await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);

@@ -228,9 +228,16 @@ export function participantJourneys(scene: () => Scene): void {
     await letIn(consoles, leaving, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
     await show(page, `/returns/${leaving}/tasks`);
     const asked = page.getByRole('region', { name: 'Pre-departure checks' });
-    await asked.getByRole('button', { name: /^Principal returnee: .* Yes$/ }).click();
+    await asked
+      .getByRole('radiogroup', { name: /^Principal returnee: / })
+      .getByLabel('Yes')
+      .check();
+    await asked
+      .getByRole('radiogroup', { name: /^Child, / })
+      .getByLabel('No')
+      .check();
+    await asked.getByRole('button', { name: 'Save the checks' }).click();
     await asked.getByText('Last answer: Yes').waitFor();
-    await asked.getByRole('button', { name: /^Child, .* No$/ }).click();
     await asked.getByText('Last answer: No').waitFor();
     expect(await barriers(page)).toEqual([]);
     expect(await asked.getByText('Last answer: Yes').count()).toBe(1);

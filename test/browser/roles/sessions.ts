@@ -173,7 +173,7 @@ export function sessionJourneys(scene: () => Scene): void {
     const his = await registered(mesh, baselineCase(mesh));
     expect((await mesh.send('olga.officer', 'post', '/api/journeys', { legs, returns: [approved, his] })).status).toBe(201);
     await page.reload();
-    const journey = page.getByRole('region', { name: 'Journey', exact: true });
+    const journey = page.getByRole('region', { name: 'Travel timeline' });
     await journey.getByRole('link', { name: caseNumberOf(his) }).waitFor();
     const takeOff = journey.getByRole('button', { name: 'Remove this return from the journey' });
     await takeOff.click();

@@ -29,6 +29,7 @@ export default function Bulk({ cases, onDone }: { readonly cases: readonly Chose
       ),
     journey: (
       <JourneyForm
+        caseRef={cases[0]?.caseRef ?? ''}
         returns={cases.map(({ caseRef }) => caseRef)}
         destination={{ country: destination, region: undefined }}
         onDone={onDone}

@@ -58,7 +58,7 @@ const BY_TURN: Readonly<Record<About, Step>> = {
   'on-the-way': 'journey',
   'not-arrived': 'journey',
   'danger-reported': 'history',
-  'follow-up': 'history',
+  'follow-up': 'journey',
   withdrawn: 'history',
   closed: 'history',
 };

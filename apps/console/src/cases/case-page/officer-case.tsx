@@ -19,7 +19,7 @@ import { Safeguards } from '../case/safeguards.js';
 import { Support } from '../case/support.js';
 import { Timeline } from '../case/timeline.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
-import { Departure } from '../journey/departure.js';
+import { TravelTimeline } from '../journey/travel-timeline.js';
 import { ConsentsOnDemand } from '../oversight/consents.js';
 import { CaseFrame, CaseTabs, useCase } from './case-frame.js';
 import { Overview } from './overview.js';
@@ -68,7 +68,7 @@ function TabContent({ tab, planned, onHandedOver }: TabProps) {
       return (
         <>
           <Decision planned={planned} />
-          <Departure planned={planned} />
+          <TravelTimeline planned={planned} reader="officer" />
         </>
       );
     case 'history':
@@ -107,7 +107,7 @@ export function Screen() {
       <Loaded query={found}>
         {(current) => (
           <>
-            <Headline planned={current} mayStop />
+            <Headline planned={current} mayMoveDates mayStop />
             <FailedUploads caseRef={caseRef} />
             {current.state === 'draft' ? (
               <>

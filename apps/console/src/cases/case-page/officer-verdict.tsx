@@ -1,41 +1,31 @@
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
-import { useReasons } from '../../shared/reasons/reasons.js';
 import { isProhibited } from '../case/bars.js';
 import { CaseVerdict, useTurn } from '../case/case-verdict.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useIsReferredForProtection } from '../case/referring.js';
+import { useTravelVerdict } from '../journey/travel-verdict.js';
 import { useNextTask } from '../tasks/next-task.js';
 import { useTasks } from '../tasks/tasks.js';
-import { departureStep, PLACES, stepOf } from './next-step.js';
+import { PLACES, stepOf } from './next-step.js';
 import type { Step } from './next-step.js';
-
-const OWN_SENTENCES = ['not-told', 'cleared', 'has-left', 'checks-due', 'checks-later', 'day-of-travel'] as const;
-const WAITING: readonly string[] = ['checks-later', 'day-of-travel'];
 
 /** The verdict with the officer's primary button, which always leads to the next step. */
 export function OfficerVerdict({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
-  const reasonOf = useReasons();
   const { caseRef } = planned;
   const current = useTurn(planned);
   const task = useNextTask(planned);
   const tasks = useTasks(planned);
   const isReferred = useIsReferredForProtection(planned);
   const isApproved = current.turn.about === 'approved';
-  const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } }, { enabled: isApproved });
+  const travel = useTravelVerdict(planned, isApproved);
   const to = (step: Step) => ({ label: t(`go.${step}`), href: `/returns/${caseRef}${PLACES[step]}` });
   // Neither a task nor the end of a stop can remove this bar.
   if (isProhibited(planned)) return <CaseVerdict planned={planned} next={to('refuse')} />;
   if (isReferred === true) return <CaseVerdict planned={planned} next={{ ...to('notify'), sentence: t('next.referred') }} />;
-  if (isApproved && prospect.data !== undefined) {
-    const { step, because } = departureStep(prospect.data, prospect.dataUpdatedAt);
-    const own = OWN_SENTENCES.find((each) => each === because);
-    const sentence = own === undefined ? reasonOf(because) : t(`next.${own}`);
-    return <CaseVerdict planned={planned} next={{ ...to(step), sentence, standsAlone: WAITING.includes(because) }} />;
-  }
+  if (travel.next !== undefined) return <CaseVerdict planned={planned} next={travel.next} />;
   // No button is better than one that changes under the pointer.
-  if ((isApproved && prospect.isLoading) || tasks.isLoading) return <CaseVerdict planned={planned} />;
+  if ((isApproved && travel.isLoading) || tasks.isLoading) return <CaseVerdict planned={planned} />;
   const step = stepOf(current, task !== undefined);
   if (step !== 'task' || task === undefined) return <CaseVerdict planned={planned} next={to(step === 'task' ? 'tasks' : step)} />;
   const next = {

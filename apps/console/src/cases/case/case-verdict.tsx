@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { useCauses } from '../../shared/reasons/reasons.js';
 import { SuspensionCause } from '../../shared/reasons/suspension-cause.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TooEarlyDates } from '../journey/dates-warning.js';
 import { whenDue } from '../officer/due-on.js';
 import { useProgressText } from '../tasks/progress-text.js';
 import { showsAssessmentProgress } from './assessment.js';
@@ -141,6 +142,7 @@ export function CaseVerdict({ planned: read, next }: Props) {
         {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
         {isSignerBarred && <Text>{causeOf('separation-of-duties')}</Text>}
         <Actions planned={planned} next={next} />
+        {barsOf(planned).length === 0 && <TooEarlyDates planned={planned} />}
         {dueOn !== null && !prohibited && (
           <Text size="sm" c="dimmed">
             {t(`officer:${whenDue(dueOn)}`, { when: format.day(dueOn) })}

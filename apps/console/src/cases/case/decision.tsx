@@ -7,6 +7,7 @@ import { useReasons } from '../../shared/reasons/reasons.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
+import { DecisionSummary } from '../journey/travel-events.js';
 import { listedSafeguards } from './assessment.js';
 import { DecisionForm } from './decision-form.js';
 import { FirstSignature } from './first-signature.js';
@@ -15,8 +16,6 @@ import { useHelpInDoubt, withDoubt } from './unconfirmed-support.js';
 import type { Outlook, PlannedReturn } from './planned-return.js';
 
 const DECIDABLE: readonly PlannedReturn['state'][] = ['ready-for-decision', 'blocked', 'awaiting-support', 'suspended'];
-/** There is a decision that the person is told of. */
-const DECIDED: readonly PlannedReturn['state'][] = ['approved', 'refused', 'suspended'];
 
 const isOfSafeguards = (code: string): boolean => code.startsWith('SG-') || code.startsWith('SV-');
 /** More open safeguards than these are counted: the risk review lists each with the way to satisfy it. */
@@ -107,7 +106,7 @@ function WithOutlook({ planned, children }: OutlookProps) {
   const { inDoubt } = useHelpInDoubt(planned);
   const isDecidable = DECIDABLE.includes(state);
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
-  if (!isDecidable) return <Text>{t('decision.none')}</Text>;
+  if (!isDecidable) return <DecisionSummary planned={planned} otherwise={t('decision.none')} />;
   return (
     <Loaded query={outlook}>
       {(found) => (
@@ -134,20 +133,16 @@ export function Deciding({ planned, onDone }: { readonly planned: PlannedReturn;
   );
 }
 
-/** How the decision stands. It is taken on the check page, below everything that it rests on. */
+/** How a decision that is due stands. It is taken on the check page, below everything that it rests on. */
 export function Decision({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'case-page']);
   const { caseRef, state } = planned;
+  if (!DECIDABLE.includes(state)) return null;
   return (
     <section aria-labelledby="decision">
       <Title order={2} id="decision" mb="xs">
         {t('decision.title')}
       </Title>
-      {DECIDED.includes(state) && (
-        <Button component={Link} href={`/returns/${caseRef}/letter`} variant="default" mb="sm">
-          {t('decision.letter')}
-        </Button>
-      )}
       <WithOutlook planned={planned}>
         {({ obstacles }) => (
           <Button

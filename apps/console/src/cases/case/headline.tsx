@@ -20,9 +20,15 @@ function Stage({ planned }: { readonly planned: PlannedReturn }) {
   return <StateBadge state={planned.state} name={t(`terms:state.${planned.state}`)} />;
 }
 
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly mayStop: boolean;
+  readonly mayMoveDates?: boolean;
+}
+
 /** What anybody asks first about a case: how it stands, where the person would go and when, and how dangerous that is. */
-export function Headline({ planned, mayStop }: { readonly planned: PlannedReturn; readonly mayStop: boolean }) {
-  const { t } = useTranslation(['case', 'officer', 'terms']);
+export function Headline({ planned, mayStop, mayMoveDates = false }: Props) {
+  const { t } = useTranslation(['case', 'journey', 'officer', 'terms']);
   const format = useFormat();
   const { organisation } = useMe();
   const called = useOrganisations();
@@ -35,6 +41,11 @@ export function Headline({ planned, mayStop }: { readonly planned: PlannedReturn
       {typeof country === 'string' && country !== 'unknown' && <Text size="sm">{format.country(country)}</Text>}
       {travelWindow !== null && (
         <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
+      )}
+      {mayMoveDates && state === 'approved' && (
+        <Anchor component={SectionLink} href={`/returns/${planned.caseRef}/decision#dates`} size="sm">
+          {t('journey:go.dates')}
+        </Anchor>
       )}
       {review !== null && !showsAssessmentProgress(planned) && (
         <StatusBadge tone={LEVEL_TONES[review.overallLevel]}>{t(`terms:level.${review.overallLevel}`)}</StatusBadge>

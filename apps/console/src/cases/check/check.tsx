@@ -11,14 +11,17 @@ import { AdverseFindings } from '../case/adverse-findings.js';
 import { AsRead } from '../case/as-read.js';
 import { listedSafeguards } from '../case/assessment.js';
 import { BarNotice } from '../case/bar-notice.js';
+import { barsOf } from '../case/bars.js';
 import { CaseLink } from '../case/case-link.js';
 import type { Tab } from '../case/case-tabs.js';
 import { SuspendedBecause } from '../case/case-verdict.js';
 import { Deciding } from '../case/decision.js';
 import { FactSummary, SummaryRow } from '../case/fact-summary.js';
 import { Headline } from '../case/headline.js';
+import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { RiskLevels } from '../case/risk-levels.js';
+import { TravelDates } from '../journey/travel-dates.js';
 import { companionsOf, everybodyOf, useWho } from '../travellers/who-travels.js';
 import { EvidenceTable } from './evidence-table.js';
 import { SupportSummary } from './support-summary.js';
@@ -90,6 +93,7 @@ function Summary({ planned }: { readonly planned: PlannedReturn }) {
             {travelWindow === null ? <em>{t('officer:unknown')}</em> : format.days(travelWindow.earliest, travelWindow.latest)}
           </SummaryRow>
         </FactSummary>
+        {BEFORE_DEPARTURE.has(planned.state) && barsOf(planned).length === 0 && <TravelDates planned={planned} />}
       </Part>
       <Part id="support" title={t('case:support.title')} caseRef={caseRef} tab="support">
         <SupportSummary planned={planned} />

@@ -57,11 +57,22 @@ function useChanges() {
       ? [`${t(`terms:${code as 'CN-01'}`)}: ${t(given ? 'oversight:consent.give' : 'oversight:consent.withdraw')}`]
       : [];
   const called = useOrganisations();
-  const dangerIn = ({ safety, retrafficking, action, organisation }: Entry['changed']): string[] => {
+  const dangerIn = ({
+    safety,
+    retrafficking,
+    action,
+    organisation,
+    adverse,
+    notReached,
+    stopped,
+    condition,
+  }: Entry['changed']): string[] => {
     const hasSigns = retrafficking === 'suspected' || retrafficking === 'confirmed';
     // "Not known" beside a sign would read as doubt about it.
     const isSafetySaid = typeof safety === 'string' && safety !== 'safe' && !(hasSigns && safety === 'unknown');
+    const isSafe = condition === 'safe' || (adverse === false && notReached !== true && stopped !== true);
     return [
+      ...(isSafe ? [t('terms:safety.safe')] : []),
       ...(hasSigns ? [`${t('oversight:report.signs')}: ${t(`terms:signs.${retrafficking}`)}`] : []),
       ...(isSafetySaid ? [t(`terms:safety.${safety as 'harmed'}`)] : []),
       ...(typeof action === 'string' && action !== 'none'

@@ -1,100 +1,22 @@
-import { Button, Checkbox, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { lazy, Suspense } from 'react';
-import type { ReactNode } from 'react';
+import { Alert, Button, Checkbox, Group, Stack } from '@mantine/core';
+import { caseNumberOf } from '@safeguard/vocabulary/case-number';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
-import type { components } from '../../shared/api/schema.js';
-import { fieldError } from '../../shared/refusals/refusal.js';
-import { useCountries } from '../../shared/ui/countries.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { Loading } from '../../shared/ui/loading.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { OWN_ZONE, zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
+import { comma } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
 import { Companions, chosenOf } from './companions.js';
 import type { Relative } from './companions.js';
+import { LegFields } from './leg-fields.js';
+import type { DateLimits } from './leg-fields.js';
 import type { Journey } from './legs.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
-
-const EMPTY_LEG = {
-  from: '',
-  fromCountry: '',
-  to: '',
-  toCountry: '',
-  toRegion: '',
-  carrier: '',
-  departsLocal: '',
-  departsZone: OWN_ZONE,
-  arrivesLocal: '',
-  arrivesZone: '',
-  name: '',
-  organisation: '',
-  phone: '',
-};
-type TypedLeg = typeof EMPTY_LEG;
-
-/** Where people return to, as far as it is known and the same for all. */
-export interface Destination {
-  readonly country: unknown;
-  readonly region: unknown;
-}
-
-const codeOf = (code: unknown): string => (typeof code === 'string' && /^[A-Z]{2}(-\w+)?$/.test(code) ? code : '');
-/** What is known of the end of the last leg before somebody types it. */
-const endAt = ({ country, region }: Destination) => ({
-  toCountry: codeOf(country),
-  toRegion: codeOf(region),
-  arrivesZone: zoneOf(country),
-});
-
-/** One leg more: it ends where the person returns to, and the one before it no longer does. */
-function withAnother(legs: readonly TypedLeg[], destination: Destination): readonly TypedLeg[] {
-  const end = endAt(destination);
-  const before = legs.map((leg, index) => {
-    if (index < legs.length - 1 || leg.toCountry !== end.toCountry) return leg;
-    if (leg.arrivesZone === end.arrivesZone) return { ...leg, toCountry: '', toRegion: '', arrivesZone: '' };
-    // A stop in the reviewed region is never at risk: that has to be said, not left over.
-    return leg.toRegion === end.toRegion ? { ...leg, toRegion: '' } : leg;
-  });
-  const last = before.at(-1);
-  return [...before, { ...EMPTY_LEG, from: last?.to ?? '', departsZone: last?.arrivesZone ?? '', ...end }];
-}
-
-/** A leg begins in the country where the one before ended. */
-const legsOf = (legs: readonly TypedLeg[]): components['schemas']['LegDto'][] =>
-  legs.map(({ name, organisation, phone, toRegion, ...leg }, index) => ({
-    ...leg,
-    fromCountry: legs[index - 1]?.toCountry ?? leg.fromCountry,
-    ...(toRegion === '' ? {} : { toRegion }),
-    contact: { name, organisation, phone },
-  }));
-
-const typedOf = ({ contact: { organisation, name, phone }, ...leg }: Journey['legs'][number]): TypedLeg => ({
-  ...EMPTY_LEG,
-  ...leg,
-  organisation,
-  name: name ?? '',
-  phone: phone ?? '',
-});
-
-/** The region where a leg ends, once its country is known. */
-function LegRegion({ leg, error, say }: { readonly leg: TypedLeg; readonly error: ReactNode; readonly say: (region: string) => void }) {
-  const { t } = useTranslation('journey');
-  if (leg.toCountry === '') return <span />;
-  return (
-    <Suspense fallback={<Loading />}>
-      <RegionSelect
-        label={t('toRegion')}
-        country={leg.toCountry}
-        unknown=""
-        value={leg.toRegion}
-        error={error}
-        onChange={(code) => say(codeOf(code))}
-      />
-    </Suspense>
-  );
-}
+import { useTravel } from './travel.js';
+import type { Travel } from './travel.js';
+import { firstLeg, legsOf, partnerFor, typedOf, withAnother } from './typed-leg.js';
+import type { Destination, TypedLeg } from './typed-leg.js';
 
 interface Typed {
   readonly legs: readonly TypedLeg[];
@@ -106,6 +28,9 @@ interface Typed {
 interface Props {
   /** One that is changed; without it a new one is planned. */
   readonly journey?: Journey;
+  /** The return whose confirming partner is filled in. */
+  readonly caseRef: string;
+  readonly limits?: DateLimits | undefined;
   /** The returns it serves: one person, a family, a charter. */
   readonly returns: readonly string[];
   /** Who can be taken along on a new one. */
@@ -116,81 +41,75 @@ interface Props {
   readonly onDone: () => void;
 }
 
-/** A journey as it stands on the ticket, with who receives the person at the end of each leg. */
-export function JourneyForm({ journey, returns, relatives = [], destination, isMetByAnother, onDone }: Props) {
+function Form({
+  journey,
+  caseRef,
+  limits,
+  returns,
+  relatives = [],
+  destination,
+  isMetByAnother,
+  travel,
+  onDone,
+}: Props & { readonly travel: Travel }) {
   const { t } = useTranslation('journey');
-  const countries = useCountries();
+  const { reception } = travel;
+  const unaccepted = travel.journeys.find(({ journeyId }) => journeyId === journey?.journeyId)?.unacceptedLegs ?? [];
+  const [initial] = useState(() => firstLeg(destination));
   // With the version that was typed over: whole legs are sent, and would undo what a colleague has changed since.
   const [{ legs, over, along = [], confirmsContacts = false }, keepTyped, forget] = useKept<Typed>(
     `journey ${journey?.journeyId ?? returns.join(' ')}`,
     {
-      legs: journey?.legs.map(typedOf) ?? [{ ...EMPTY_LEG, ...endAt(destination) }],
+      legs: journey?.legs.map((leg, index) => typedOf(leg, unaccepted.includes(index))) ?? [initial],
       over: journey?.version,
     },
   );
   const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over, along, confirmsContacts });
-  const zones = zonesWith(...legs.flatMap((leg) => [leg.departsZone, leg.arrivesZone]));
+  const [metByOthers, setMetByOthers] = useState<readonly string[]>([]);
   const plan = api.useMutation('post', '/api/journeys');
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', {
     // They are told, and the journey as it is now stands above: what they send next is meant in its place, and is confirmed anew.
     onError: (refusal) => (problemOf(refusal)?.status === 412 ? keepTyped({ legs, over: undefined }) : undefined),
   });
   const error = plan.error ?? change.error;
-  const field = (index: number, key: keyof TypedLeg, pointer: string = key) => ({
-    label: t(key),
-    required: true,
-    value: legs[index]?.[key] ?? '',
-    error: fieldError(error, `#/legs/${index}/${pointer}`),
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) => {
-      // A region belongs to its country.
-      const typed = { ...(key === 'toCountry' ? { toRegion: '' } : {}), [key]: event.currentTarget.value };
-      keep(legs.map((leg, at) => (at === index ? { ...leg, ...typed } : leg)));
-    },
-  });
-  const save = async (): Promise<void> => {
+  const send = () => {
     if (journey === undefined)
-      await plan.mutateAsync({ body: { legs: legsOf(legs), returns: [...returns, ...chosenOf(relatives, along)] } });
-    else {
-      const { journeyId, version } = journey;
-      const params = { path: { journeyId }, header: { 'If-Match': `"${over ?? version}"` } };
-      await change.mutateAsync({ params, body: { legs: legsOf(legs), ...(isMetByAnother === true && { confirmsContacts }) } });
-    }
-    forget();
-    onDone();
+      return plan.mutateAsync({ body: { legs: legsOf(legs, reception), returns: [...returns, ...chosenOf(relatives, along)] } });
+    const params = { path: { journeyId: journey.journeyId }, header: { 'If-Match': `"${over ?? journey.version}"` } };
+    return change.mutateAsync({ params, body: { legs: legsOf(legs, reception), ...(isMetByAnother === true && { confirmsContacts }) } });
   };
+  const save = async (): Promise<void> => {
+    const { warnings } = await send();
+    forget();
+    const warned = new Set(warnings.filter(({ code }) => code === 'other-receiver').map((warning) => warning.caseRef));
+    // A case's own page shows its warning. Several cases are booked from the list, which would not.
+    if (returns.length > 1 && warned.size > 0 && !warned.has(caseRef)) setMetByOthers([...warned]);
+    else onDone();
+  };
+  if (metByOthers.length > 0)
+    return (
+      <Alert color="yellow" role="status">
+        {t('met-by-others')} <bdi>{metByOthers.map(caseNumberOf).join(comma())}</bdi>
+      </Alert>
+    );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save().catch(() => undefined); // shown below
-      }}
+    <CheckedForm
+      aria-label={t(journey === undefined ? 'plan' : 'change')}
+      error={error}
+      onSubmit={() => void save().catch(() => undefined)}
     >
       <Stack>
         <Companions relatives={relatives} ticked={along} onChange={(ticked) => keepTyped({ legs, over, along: ticked })} />
         {legs.map((leg, index) => (
-          <Fieldset key={index} legend={t('leg', { number: index + 1 })}>
-            <SimpleGrid cols={{ base: 1, sm: 3 }}>
-              <TextInput {...field(index, 'from')} maxLength={80} />
-              <TextInput {...field(index, 'to')} maxLength={80} />
-              <TextInput {...field(index, 'carrier')} maxLength={80} />
-              {index === 0 ? <NativeSelect {...field(index, 'fromCountry')} data={['', ...countries]} /> : <span />}
-              <NativeSelect {...field(index, 'toCountry')} data={['', ...countries]} />
-              <LegRegion
-                leg={leg}
-                error={fieldError(error, `#/legs/${index}/toRegion`)}
-                say={(toRegion) => keep(legs.with(index, { ...leg, toRegion }))}
-              />
-              <TextInput type="datetime-local" {...field(index, 'departsLocal')} />
-              <NativeSelect {...field(index, 'departsZone')} data={zones} />
-              <span />
-              <TextInput type="datetime-local" {...field(index, 'arrivesLocal')} />
-              <NativeSelect {...field(index, 'arrivesZone')} data={zones} />
-              <span />
-              <TextInput {...field(index, 'name', 'contact/name')} maxLength={120} />
-              <TextInput {...field(index, 'organisation', 'contact/organisation')} maxLength={120} />
-              <TextInput type="tel" {...field(index, 'phone', 'contact/phone')} />
-            </SimpleGrid>
-          </Fieldset>
+          <LegFields
+            key={index}
+            leg={leg}
+            index={index}
+            partner={partnerFor(leg, legs, reception)}
+            limits={limits}
+            error={error}
+            onChange={(changed) => keep(legs.with(index, changed))}
+          />
         ))}
         {isMetByAnother === true && (
           <Checkbox
@@ -199,7 +118,6 @@ export function JourneyForm({ journey, returns, relatives = [], destination, isM
             onChange={({ currentTarget }) => keepTyped({ legs, over, confirmsContacts: currentTarget.checked })}
           />
         )}
-        {error !== null && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={plan.isPending || change.isPending}>
             {t(journey === undefined ? 'plan' : 'change')}
@@ -218,6 +136,11 @@ export function JourneyForm({ journey, returns, relatives = [], destination, isM
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
+}
+
+/** A journey as it stands on the ticket. The partner that confirmed reception is filled in. */
+export function JourneyForm(props: Props) {
+  return <Loaded query={useTravel(props.caseRef)}>{(travel) => <Form {...props} travel={travel} />}</Loaded>;
 }

@@ -9,14 +9,14 @@ export function Legs({ journey: { legs } }: { readonly journey: Journey }) {
   const { t } = useTranslation('journey');
   const format = useFormat();
   return (
-    <List>
+    <List listStyleType="none" spacing="xs" p={0}>
       {legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact }) => (
         <List.Item key={`${from} ${departsLocal}`}>
-          <Text>
+          <Text fw={600}>
             {arrow(from, to)}: {format.local(departsLocal)} – {format.local(arrivesLocal)} ({carrier})
           </Text>
           <Text size="sm">
-            {t('received-by')} {contact.name !== null && `${contact.name}, `}
+            {t('received-by')} {contact.name !== null && contact.name !== contact.organisation && `${contact.name}, `}
             {contact.organisation}
             {contact.phone !== null && (
               <>
@@ -24,6 +24,11 @@ export function Legs({ journey: { legs } }: { readonly journey: Journey }) {
               </>
             )}
           </Text>
+          {contact.reason !== undefined && (
+            <Text size="sm" dir="auto">
+              “{contact.reason}”
+            </Text>
+          )}
         </List.Item>
       ))}
     </List>

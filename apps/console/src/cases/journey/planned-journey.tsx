@@ -1,12 +1,14 @@
 import { Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { TakeAlong } from './companions.js';
 import type { Relative } from './companions.js';
 import { JourneyForm } from './journey-form.js';
-import type { Destination } from './journey-form.js';
+import type { DateLimits } from './leg-fields.js';
+import type { Destination } from './typed-leg.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
 import { Others, TakeOff } from './shared-journey.js';
@@ -74,6 +76,9 @@ export function Planned({
   destination,
   isMetByAnother = false,
   canChange,
+  mustChange = false,
+  limits,
+  children,
 }: {
   readonly journey: Journey;
   readonly caseRef: string;
@@ -81,6 +86,11 @@ export function Planned({
   readonly destination: Destination;
   readonly isMetByAnother?: boolean;
   readonly canChange: boolean;
+  /** Changing it is the next action. */
+  readonly mustChange?: boolean;
+  readonly limits?: DateLimits;
+  /** Shown below the legs. */
+  readonly children?: ReactNode;
 }) {
   const { t } = useTranslation('journey');
   const [isOpen, setOpen] = useState(false);
@@ -106,6 +116,7 @@ export function Planned({
   return (
     <Stack gap="xs">
       <Legs journey={whole === undefined || isOutdated ? journey : whole} />
+      {children}
       <Others others={others} canChange={canChange} />
       {isOpen && opened.error !== null && <ProblemNotice error={opened.error} retry={() => void opened.refetch()} />}
       {form === undefined && (
@@ -120,7 +131,7 @@ export function Planned({
               <Button
                 key={act}
                 size="xs"
-                variant="default"
+                variant={mustChange && act === 'change' ? 'filled' : 'default'}
                 onClick={() => {
                   setDoing(act);
                   setOpen(act === 'change');
@@ -132,7 +143,15 @@ export function Planned({
         </Group>
       )}
       {form === 'change' && whole !== undefined && (
-        <JourneyForm journey={whole} returns={[]} destination={destination} isMetByAnother={isMetByAnother} onDone={isDone} />
+        <JourneyForm
+          journey={whole}
+          caseRef={caseRef}
+          limits={limits}
+          returns={[]}
+          destination={destination}
+          isMetByAnother={isMetByAnother}
+          onDone={isDone}
+        />
       )}
       {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
       {form === 'take-along' && <TakeAlong journey={journey} relatives={notOnIt} onDone={isDone} />}

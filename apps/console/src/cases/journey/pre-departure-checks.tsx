@@ -1,80 +1,22 @@
-import { Alert, Button, Group, Text } from '@mantine/core';
-import { useReducer } from 'react';
+import { Alert, Button, Group, Radio, Stack, Text } from '@mantine/core';
+import { useReducer, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import type { components } from '../../shared/api/schema.js';
-import type { PlannedReturn } from '../case/planned-return.js';
-import { useReasons } from '../../shared/reasons/reasons.js';
-import { everybodyOf, useWho } from '../travellers/who-travels.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useKept } from '../../shared/ui/form-state.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useAsRead } from '../../shared/ui/last-read.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { useCheckQuestion } from './check-question.js';
+import { useWhoActed } from './travel-events.js';
+import type { Prospect, TravelEvent } from './travel.js';
 
-type LastLook = components['schemas']['LastLookView'];
+type Check = Prospect['lastLooks'][number];
+type Outcome = NonNullable<Check['outcome']>;
+type Answers = Readonly<Partial<Record<string, Outcome>>>;
 
-/** The answer with which the person may leave. */
-const GOOD = {
-  consent: 'yes',
-  fitness: 'yes',
-  litigation: 'no',
-  'papers-and-plan': 'yes',
-  'interpreter-paid': 'yes',
-  'medicine-for-30-days': 'yes',
-  'escort-to-arrival-point': 'yes',
-} as const satisfies Record<LastLook['kind'], 'yes' | 'no'>;
-export const isPreDepartureCheck = (code: string): code is LastLook['kind'] => Object.hasOwn(GOOD, code);
-
-interface Props {
-  readonly planned: PlannedReturn;
-  readonly look: LastLook;
-  readonly question: string;
-  /** As they are shown beside it. */
-  readonly readJourneys: string[] | undefined;
-  readonly isRebooked: boolean;
-}
-
-function AtOne({
-  planned: { caseRef, revision },
-  look: { kind, personRef, outcome, checkedAt },
-  question,
-  readJourneys,
-  isRebooked,
-}: Props) {
-  const { t } = useTranslation('journey');
-  const format = useFormat();
-  const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks', { meta: { takesAnyRevision: true } });
-  const answers = (['yes', 'no'] as const).map((said) => ({ said, means: said === GOOD[kind] ? 'holds' : 'fails' }) as const);
-  const last = answers.find(({ means }) => means === outcome);
-  return (
-    <>
-      <Text>{question}</Text>
-      {last !== undefined && checkedAt !== null && (
-        <Text size="sm">{t('last-answer', { answer: t(last.said), when: format.time(checkedAt) })}</Text>
-      )}
-      <Group gap="xs">
-        {answers.map(({ said, means }) => (
-          <Button
-            key={said}
-            size="xs"
-            variant="default"
-            disabled={isRebooked && means === 'holds'}
-            loading={recheck.isPending}
-            aria-label={`${question} ${t(said)}`}
-            onClick={() =>
-              recheck.mutate({
-                params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-                body: { kind, outcome: means, ...(readJourneys && { readJourneys }), ...(personRef === null ? {} : { personRef }) },
-              })
-            }
-          >
-            {t(said)}
-          </Button>
-        ))}
-      </Group>
-      {recheck.error !== null && <ProblemNotice error={recheck.error} isWrite />}
-    </>
-  );
-}
+const keyOf = ({ kind, personRef }: Check): string => `${kind} ${personRef ?? ''}`;
+const failedOf = (answers: Answers): Answers => Object.fromEntries(Object.entries(answers).filter(([, outcome]) => outcome === 'fails'));
 
 /** The page shows a new flight as it comes, maybe while the officer telephones about the former one. */
 function useRebooked(name: string, shown: string | undefined) {
@@ -87,44 +29,97 @@ function useRebooked(name: string, shown: string | undefined) {
   return { isRebooked: (read.get() ?? shown) !== shown, readOn };
 }
 
-/** One of the last looks, at each who travels: what one of them says is said for nobody else. Before its time it is only named. */
-export function PreDepartureChecks({
-  planned,
-  kind,
-  looks,
-  journeys,
-}: {
+interface Props {
   readonly planned: PlannedReturn;
-  readonly kind: LastLook['kind'];
-  readonly looks: readonly LastLook[];
-  readonly journeys?: readonly components['schemas']['PlannedJourneyView'][];
-}) {
+  readonly checks: readonly Check[];
+  readonly journeys?: Prospect['journeys'];
+  /** To say who gave each recorded answer. */
+  readonly events?: readonly TravelEvent[];
+  readonly isNext?: boolean;
+  readonly onSaved?: () => void;
+}
+
+/** All checks of all travellers in one form. Recorded answers stay visible, and only changed ones are sent. */
+export function PreDepartureChecks({ planned, checks, journeys, events = [], isNext = true, onSaved }: Props) {
   const { t } = useTranslation(['journey', 'case']);
-  const question = useReasons()(kind);
-  const whoIs = useWho(everybodyOf(planned));
-  const asked = looks.filter((look) => look.kind === kind);
+  const format = useFormat();
+  const [questionOf, whoActed] = [useCheckQuestion(planned), useWhoActed()];
+  const { caseRef } = planned;
   const readJourneys = journeys?.map(({ journeyId, version }) => `${journeyId}:${version}`);
-  const { isRebooked, readOn } = useRebooked(`look ${planned.caseRef} ${kind}`, asked.length === 0 ? undefined : readJourneys?.join());
-  if (asked.length === 0) return `${question} ${t('asked-shortly-before')}`;
-  const questions = asked.map((look) => {
-    const person = everybodyOf(planned).find(({ personRef }) => personRef === look.personRef);
-    const about = everybodyOf(planned).length > 1 && person !== undefined ? `${whoIs(person)}: ${question}` : question;
-    return (
-      <AtOne key={look.personRef} planned={planned} look={look} question={about} readJourneys={readJourneys} isRebooked={isRebooked} />
-    );
+  const { isRebooked, readOn } = useRebooked(`checks ${caseRef}`, readJourneys?.join());
+  const [kept, keep, forget] = useKept<Answers>(`checks ${caseRef}`, {});
+  const typed = isRebooked ? failedOf(kept) : kept;
+  const [isSaving, setSaving] = useState(false);
+  const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks', { meta: { takesAnyRevision: true } });
+  const changed = checks.flatMap((check) => {
+    const outcome = typed[keyOf(check)];
+    return outcome === undefined || outcome === check.outcome ? [] : [{ ...check, outcome }];
   });
+  const save = async (): Promise<void> => {
+    let { revision } = planned;
+    // Failed checks go first, so that no refusal of another answer can hold them back.
+    for (const { kind, personRef, outcome } of changed.toSorted((one, other) => one.outcome.localeCompare(other.outcome))) {
+      const body = { kind, outcome, ...(readJourneys && { readJourneys }), ...(personRef !== null && { personRef }) };
+      ({ revision } = await recheck.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body }));
+    }
+    forget();
+    onSaved?.();
+  };
+  const recorded = ({ kind, outcome, checkedAt }: Check): string => {
+    if (outcome === null || checkedAt === null) return t('check.open');
+    const event = events.find(({ at, detail }) => at === checkedAt && detail['kind'] === kind);
+    const when = [format.time(checkedAt), ...(event === undefined ? [] : [whoActed(event)])].join(' · ');
+    return t('last-answer', { answer: t(outcome === 'holds' ? 'yes' : 'no'), when });
+  };
   return (
-    <>
-      {questions}
-      {/* Below the answers: its button must not come to lie where a yes was about to be clicked. */}
-      {isRebooked && (
-        <Alert color="yellow" mt="xs">
-          <Text size="sm">{t('rebooked')}</Text>
-          <Button size="xs" mt="xs" onClick={readOn}>
-            {t('case:changed.read')}
-          </Button>
-        </Alert>
-      )}
-    </>
+    <CheckedForm
+      aria-label={t('before-leaving')}
+      error={recheck.error}
+      onSubmit={() => {
+        setSaving(true);
+        void save()
+          .catch(() => undefined) // shown in the summary
+          .finally(() => setSaving(false));
+      }}
+    >
+      <Stack gap="sm" maw={640}>
+        {checks.map((check) => (
+          <Radio.Group
+            key={keyOf(check)}
+            label={questionOf(check)}
+            description={recorded(check)}
+            value={typed[keyOf(check)] ?? check.outcome ?? ''}
+            onChange={(outcome) => keep({ ...typed, [keyOf(check)]: outcome as Outcome })}
+          >
+            <Group mt={4} gap="lg">
+              <Radio value="holds" label={t('yes')} disabled={isRebooked} />
+              <Radio value="fails" label={t('no')} />
+            </Group>
+          </Radio.Group>
+        ))}
+        <Text size="sm" fw={changed.some(({ outcome }) => outcome === 'fails') ? 700 : 400}>
+          {t('check.fails')}
+        </Text>
+        <Button type="submit" variant={isNext ? 'filled' : 'default'} w="fit-content" loading={isSaving}>
+          {t('check.save')}
+        </Button>
+        {isRebooked && (
+          <Alert color="yellow">
+            <Text size="sm">{t('rebooked')}</Text>
+            <Button
+              size="xs"
+              mt="xs"
+              onClick={() => {
+                if (Object.keys(typed).length === 0) forget();
+                else keep(typed);
+                readOn();
+              }}
+            >
+              {t('case:changed.read')}
+            </Button>
+          </Alert>
+        )}
+      </Stack>
+    </CheckedForm>
   );
 }

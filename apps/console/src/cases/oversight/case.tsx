@@ -19,6 +19,7 @@ import { Stop } from '../case/stop.js';
 import { Support } from '../case/support.js';
 import { Timeline } from '../case/timeline.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
+import { TravelTimeline } from '../journey/travel-timeline.js';
 import { Documents } from '../samples/documents.js';
 import { ClientFile } from './client-file.js';
 import { Consents } from './consents.js';
@@ -32,7 +33,6 @@ import { RetractAction } from './retraction.js';
 import { WithdrawalStatement } from './withdrawal-statement.js';
 
 const Findings = lazy(() => import('./findings.js'));
-const Journeys = lazy(() => import('./journeys.js'));
 const EvidenceRecords = lazy(() => import('./evidence-records.js'));
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
 
@@ -130,7 +130,7 @@ function DecisionAndTravel({ planned, rights: { standsBy, readsFile, isMonitor }
   return (
     <>
       {standsBy && <Decided planned={planned} readsFile={readsFile} />}
-      {(readsFile || isMonitor) && <Journeys caseRef={planned.caseRef} readsFile={readsFile} />}
+      <TravelTimeline planned={planned} reader={readsFile ? 'file' : isMonitor ? 'monitor' : 'other'} />
     </>
   );
 }

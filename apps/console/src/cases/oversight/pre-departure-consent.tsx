@@ -15,7 +15,9 @@ export function PreDepartureConsent({ planned }: { readonly planned: PlannedRetu
       <Title order={2} id="last-word" mb="xs">
         {t('before-leaving')}
       </Title>
-      <Loaded query={prospect}>{({ lastLooks }) => <PreDepartureChecks planned={planned} kind="consent" looks={lastLooks} />}</Loaded>
+      <Loaded query={prospect}>
+        {({ lastLooks }) => <PreDepartureChecks planned={planned} checks={lastLooks.filter(({ kind }) => kind === 'consent')} />}
+      </Loaded>
     </section>
   );
 }

@@ -2,12 +2,13 @@ import { Alert, Button, Group, NativeSelect, SimpleGrid, Text, Textarea } from '
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useParams } from 'wouter';
+import { Link, useLocation, useParams, useSearch } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
 import { useJourneyDetails } from '../journey/journey-details.js';
+import { useTravel } from '../journey/travel.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { spokenBy } from '../../shared/ui/explained-in.js';
 import { comma } from '../../shared/ui/format.js';
@@ -25,12 +26,14 @@ import { useWords } from './words.js';
 const isWritten = (code: string): code is Language => Object.hasOwn(LANGUAGES, code);
 
 function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about' | 'authority' | 'translated'> }) {
-  const { t, i18n } = useTranslation('papers');
+  const { t, i18n } = useTranslation(['papers', 'journey']);
   const own = i18n.language as Language;
   const { planned, journey, letter } = content;
   const spoken = spokenBy(planned);
   const [theirs, setTheirs] = useState(() => spoken.find(isWritten) ?? own);
-  const [chosen, setAbout] = useState<LetterContent['about']>('decision');
+  const asked = new URLSearchParams(useSearch());
+  const [, go] = useLocation();
+  const [chosen, setAbout] = useState<LetterContent['about']>(asked.get('about') === 'journey' ? 'journey' : 'decision');
   // A stop may come while the page is open.
   const travels = journey !== null && letter.outcome === 'approved';
   const about = travels ? chosen : 'decision';
@@ -70,6 +73,8 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
           {t('not-written', { languages: spoken.map((code) => nameOfLanguage.of(code) ?? code).join(comma()) })}
         </Text>
       )}
+      {about === 'decision' && letter.monitorContact === null && <Text className="not-on-paper">{t('monitor.missing')}</Text>}
+      {letter.outcome === 'approved' && letter.reception?.phone === null && <Text className="not-on-paper">{t('journey:no-number')}</Text>}
       {theirs !== own && letter.outcome !== 'suspended' && about === 'decision' && (
         <Textarea
           className="not-on-paper"
@@ -106,6 +111,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
           spoken={spoken}
           isOnHold={letter.outcome === 'suspended'}
           stillToTell={letter.timeToObject?.stillToTell}
+          onStarted={asked.get('then') === 'travel' ? () => go(`/returns/${caseRef}/decision#next-travel-step`) : undefined}
         />
       )}
     </>
@@ -129,8 +135,12 @@ export function Screen() {
   const booked = against === undefined ? departure.data?.journeys.at(-1) : undefined;
   // It names whoever the letter says will wait: read for that purpose, and on record.
   const { opened: whole, isOutdated } = useJourneyDetails(booked);
+  const travel = useTravel(caseRef, booked !== undefined);
+  const receivers = travel.data?.journeys.find(
+    ({ journeyId, version }) => journeyId === booked?.journeyId && version === whole.data?.version,
+  );
   const identity = api.useQuery('get', '/api/returns/{caseRef}/identity', forTheReview, { gcTime: 0 });
-  const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journey'>) => (
+  const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journey' | 'unacceptedLegs'>) => (
     <SideBySide content={{ ...content, name: nameOf(identity.data) }} />
   );
   return (
@@ -146,11 +156,12 @@ export function Screen() {
             {(of) => (
               <Loaded query={departure}>
                 {() => {
-                  if (booked === undefined) return write({ planned: of, letter: found, journey: null });
+                  if (booked === undefined) return write({ planned: of, letter: found, journey: null, unacceptedLegs: [] });
                   // Nobody is handed a letter that leaves out who waits for them, or names who waited before.
                   if (whole.data === undefined || isOutdated)
                     return whole.error === null ? <Loading /> : <ProblemNotice error={whole.error} retry={() => void whole.refetch()} />;
-                  return write({ planned: of, letter: found, journey: whole.data });
+                  if (receivers === undefined) return <Loaded query={travel}>{() => <Loading />}</Loaded>;
+                  return write({ planned: of, letter: found, journey: whole.data, unacceptedLegs: receivers.unacceptedLegs });
                 }}
               </Loaded>
             )}

@@ -2,6 +2,7 @@ import { List, Text, Title } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import type { components } from '../../shared/api/schema.js';
 import type { Journey } from '../journey/legs.js';
+import { nameOfPartner } from '../journey/travel.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import type { Words } from './words.js';
 
@@ -10,6 +11,8 @@ export interface LetterContent {
   readonly letter: components['schemas']['DecisionLetterView'];
   /** null: none is planned that she could take. */
   readonly journey: Journey | null;
+  /** Legs whose contact has confirmed nothing and was not accepted. The letter names the confirming partner instead. */
+  readonly unacceptedLegs: readonly number[];
   /** What people call the authority. */
   readonly authority: string;
   /** Why, in the language of the person, as whoever hands over the letter had it translated; empty: nobody has. */
@@ -63,36 +66,66 @@ function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
   );
 }
 
-/** Each leg with whoever waits at its end: on the way she has nothing else by which to know them. */
-function Legs({ words: { t, time, way }, journey }: { readonly words: Words; readonly journey: Journey }) {
+interface TravelProps {
+  readonly words: Words;
+  readonly content: LetterContent;
+}
+
+/** Each leg with whoever waits at its end: on the way the person has nothing else by which to know them. */
+function Legs({ words: { t, time, way }, content: { journey, unacceptedLegs, letter } }: TravelProps) {
+  const { reception } = letter;
+  const met = ({ name, organisation, phone }: Journey['legs'][number]['contact'], index: number): [string, string | null] => {
+    if (reception !== null && unacceptedLegs.includes(index))
+      return [t('arrival-by-partner', { organisation: nameOfPartner(reception) }), reception.phone];
+    if (name === null) return [t('arrival-later'), null];
+    return [t(name === organisation ? 'arrival-by-partner' : 'arrival-by', { name, organisation }), phone];
+  };
   return (
     <List>
-      {journey.legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact: { name, organisation, phone } }) => (
-        <List.Item key={from + departsLocal}>
-          {t('leg', { way: way(from, to), carrier, departs: time(departsLocal), arrives: time(arrivesLocal) })}
-          <br />
-          {name === null ? t('arrival-later') : t('arrival-by', { name, organisation })} <bdi>{phone}</bdi>
-        </List.Item>
-      ))}
+      {journey?.legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact }, index) => {
+        const [who, phone] = met(contact, index);
+        return (
+          <List.Item key={from + departsLocal}>
+            {t('leg', { way: way(from, to), carrier, departs: time(departsLocal), arrives: time(arrivesLocal) })}
+            <br />
+            {who} <bdi>{phone}</bdi>
+          </List.Item>
+        );
+      })}
     </List>
   );
 }
 
-function Arrival({ words, letter, journey }: { readonly words: Words } & Pick<LetterContent, 'letter' | 'journey'>) {
+function Reception({ words: { t }, content: { letter } }: TravelProps) {
+  const { reception } = letter;
+  if (reception === null) return null;
+  return (
+    <Text>
+      {t('reception', { organisation: nameOfPartner(reception) })}{' '}
+      {reception.phone !== null && (
+        <>
+          {t('reception.call')} <bdi>{reception.phone}</bdi>
+        </>
+      )}
+    </Text>
+  );
+}
+
+function Arrival({ words, content }: TravelProps) {
   const { t, term } = words;
+  const { letter, journey } = content;
   return (
     <>
       {journey !== null && (
         <>
           <Title order={3}>{t('journey')}</Title>
-          <Legs words={words} journey={journey} />
+          <Legs words={words} content={content} />
         </>
       )}
       <Title order={3}>{t('arrival')}</Title>
       {journey === null && <Text>{t('arrival-later')}</Text>}
-      {letter.receivedBy !== null && (
-        <Text>{t('received-by', { organisation: letter.receivedBy.name ?? letter.receivedBy.organisation })}</Text>
-      )}
+      <Reception words={words} content={content} />
+      {letter.receivedBy !== null && <Text>{t('received-by', { organisation: nameOfPartner(letter.receivedBy) })}</Text>}
       {letter.services.length > 0 && (
         <>
           <Text>{t('services')}</Text>
@@ -129,7 +162,7 @@ function ToObject({
 /** What was decided, why, what stands, how to object and by when, who waits at arrival: in plain words, in one language. */
 export function Letter({ words, content }: { readonly words: Words; readonly content: LetterContent }) {
   const { t, day, country, language, direction } = words;
-  const { planned, letter, journey, name, about, authority, translated } = content;
+  const { planned, letter, name, about, authority, translated } = content;
   const { outcome } = letter;
   const place = planned.facts['destinationCountry'];
   // What was approved before a revision may have been another country.
@@ -143,13 +176,19 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       {name !== '' && <Text>{t('dear', { name })}</Text>}
       <Text>{about === 'journey' ? t('what.journey', { to }) : t(`what.${outcome}`, { to, day: day(letter.decidedAt) })}</Text>
       {about === 'decision' && <Why words={words} letter={letter} translated={translated} />}
-      {about === 'decision' && outcome === 'approved' && <Arrival words={words} letter={letter} journey={journey} />}
-      {about === 'journey' && journey !== null && <Legs words={words} journey={journey} />}
+      {about === 'decision' && outcome === 'approved' && <Arrival words={words} content={content} />}
+      {about === 'journey' && <Legs words={words} content={content} />}
+      {about === 'journey' && <Reception words={words} content={content} />}
       <Title order={3}>{t('object')}</Title>
       {letter.timeToObject === null ? (
         <Text>{t('object.other')}</Text>
       ) : (
         <ToObject words={words} letter={letter} time={letter.timeToObject} />
+      )}
+      {about === 'decision' && letter.monitorContact !== null && (
+        <Text>
+          {t('monitor')} <bdi>{letter.monitorContact}</bdi>
+        </Text>
       )}
       {outcome === 'approved' && isOwnWish && <Text>{t('change-mind')}</Text>}
       <Text fw={600}>{t('danger')}</Text>

@@ -2,10 +2,10 @@ import { Alert, Button, Checkbox, Group, Radio, Stack, Text, TextInput, Title } 
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { ExplainedIn, onlyOne } from '../../shared/ui/explained-in.js';
 import { comma } from '../../shared/ui/format.js';
 import { HourField, instantOfOwn } from '../../shared/ui/hour-field.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 const PARTIES = ['person', 'representative', 'guardian'] as const;
 type Party = (typeof PARTIES)[number];
@@ -25,6 +25,8 @@ interface Props {
   readonly decision: string;
   /** As the letter says, for whoever reads one. */
   readonly decidedAt?: string;
+  /** The objection period has started. */
+  readonly onStarted?: (() => void) | undefined;
 }
 
 const JUST_NOW = { hour: '', document: '' };
@@ -32,7 +34,7 @@ const JUST_NOW = { hour: '', document: '' };
 const dated = ({ hour, document }: typeof JUST_NOW) =>
   hour === '' ? {} : { happenedAt: instantOfOwn(hour), ...(document.trim() === '' ? {} : { document: document.trim() }) };
 
-function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decidedAt }: Props) {
+function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decidedAt, onStarted }: Props) {
   const { t } = useTranslation('papers');
   const notify = api.useMutation('post', '/api/returns/{caseRef}/notified', { meta: { takesAnyRevision: true } });
   const [told, setTold] = useState<readonly Party[]>(['person']);
@@ -53,11 +55,11 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
       return <Alert color={runs ? 'green' : 'yellow'}>{t(runs ? 'told.done' : 'told.not-begun')}</Alert>;
   }
   return (
-    <form
+    <CheckedForm
       className="not-on-paper"
       aria-labelledby="told"
-      onSubmit={(event) => {
-        event.preventDefault();
+      error={notify.error}
+      onSubmit={() => {
         notify.mutate(
           {
             params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
@@ -74,9 +76,10 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
           },
           // That one understood, and when, says nothing of the next.
           {
-            onSuccess: () => {
+            onSuccess: ({ lastDayToObject }) => {
               say(null);
               setWhen(JUST_NOW);
+              if (lastDayToObject !== null) onStarted?.();
             },
           },
         );
@@ -103,7 +106,7 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
           </Stack>
         </Checkbox.Group>
         <ExplainedIn value={language} choose={choose} required />
-        <Radio.Group aria-labelledby="told" value={said} onChange={say}>
+        <Radio.Group label={t('told.outcome')} withAsterisk value={said} onChange={say}>
           <Group>
             {!isOnHold && <Radio required value="yes" label={t('told.understood')} />}
             <Radio required value="no" label={t('told.not-understood')} />
@@ -135,12 +138,11 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
           onChange={({ currentTarget }) => setInterpreter(currentTarget.value)}
         />
         {notify.isSuccess && <Alert color="yellow">{t('told.not-begun')}</Alert>}
-        {notify.error !== null && <ProblemNotice error={notify.error} isWrite />}
         <Button type="submit" w="fit-content" loading={notify.isPending}>
           {t('told.save')}
         </Button>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

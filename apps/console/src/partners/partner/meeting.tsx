@@ -1,10 +1,11 @@
 import { Alert, Button, List, Stack, Text, Title } from '@mantine/core';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useInWords } from '../../shared/facts/in-words.js';
 import { Legs } from '../../cases/journey/legs.js';
+import { ReceiverAnswer } from '../../cases/journey/receiver-answer.js';
 import { Emergency } from '../../cases/oversight/identity-access.js';
 import { KnownPerson } from '../../cases/oversight/known-person.js';
 import type { Known } from '../../cases/oversight/known-person.js';
@@ -34,7 +35,7 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
   const found = api.useQuery('get', '/api/returns/{caseRef}/handover', { params: { path: { caseRef } } }, { gcTime: 0 });
   return (
     <Loaded query={found}>
-      {({ persons, journeys, diversion, history, extent }) => (
+      {({ persons, journeys, otherReceivers, diversion, history, extent }) => (
         <Stack>
           <AccessCheck caseRef={caseRef} extent={extent} />
           {diversion !== null && (
@@ -44,7 +45,10 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
           )}
           <Everybody persons={persons as unknown as readonly Met[]} />
           {journeys.map((journey) => (
-            <Legs key={journey.journeyId} journey={journey} />
+            <Fragment key={journey.journeyId}>
+              <Legs journey={journey} />
+              <ReceiverAnswer caseRef={caseRef} journey={journey} answers={otherReceivers} />
+            </Fragment>
           ))}
           {history !== null && (
             <div>

@@ -10,6 +10,10 @@ test('a case is due three days before it travels, and stays due when that day is
   expect(due({}, after(20 * DAY))).toBe('2026-03-20T03:00:00.000Z');
 });
 
+test('a case is never due before it was submitted', () => {
+  expect(due({ submittedAt: new Date('2026-03-22T09:00:00Z') })?.slice(0, 10)).toBe('2026-03-22');
+});
+
 test('an objection that nobody answered in time comes before everything that is still to come', () => {
   expect(due({ objections: [objection] })?.slice(0, 10)).toBe('2026-02-13');
   expect(due({ objections: [{ ...objection, resolution: 'dismissed' }] })?.slice(0, 10)).toBe('2026-03-20');

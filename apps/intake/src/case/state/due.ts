@@ -20,13 +20,19 @@ export function firstVisitDue({ review }: CaseSnapshot, arrival: ArrivalEvent): 
   return firstFollowUpDueAt(arrival.at, review === null || review.child || ['high', 'critical'].includes(review.overallLevel));
 }
 
+/** Three days before travel. A case that is registered later than that is due at once, and was never overdue. */
+function travelDue({ current, submittedAt }: CaseSnapshot): number[] {
+  if (current?.window == null) return [];
+  return [Math.max(startOf(current.window.earliest).getTime() - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS, submittedAt?.getTime() ?? 0)];
+}
+
 /** What somebody has to do by then: it stays due until it is done, however late. */
 function tasks(standing: CaseSnapshot, at: number): number[] {
   const { current } = standing;
   const overdueReview = current === null || standing.review !== null ? Infinity : dueAt('T-01', current.recordedAt).getTime();
   const objections = standingObjections(standing).filter(({ resolution }) => resolution === null);
   return [
-    ...(current?.window ? [startOf(current.window.earliest).getTime() - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS] : []),
+    ...travelDue(standing),
     ...objections.map(({ lodgedAt }) => dueAt('T-07', lodgedAt).getTime()),
     ...examinationDue(standing),
     // Reviews come by themselves: only one that does not is anybody's business.

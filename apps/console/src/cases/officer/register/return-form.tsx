@@ -1,4 +1,4 @@
-import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
+import { Box, Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,6 +9,7 @@ import { useKeptOver } from '../../../shared/ui/merged-form-state.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { SearchedSelect } from '../../../shared/ui/searched-select.js';
+import { NewDatesWarning } from '../../journey/dates-warning.js';
 import { Companions } from './companions.js';
 import type { Typed } from './typed-return.js';
 
@@ -88,6 +89,11 @@ function PlannedReturnFields(props: FieldsProps) {
           data={[{ value: '', label: t('unknown') }, ...BASES.map((value) => ({ value, label: t(`basis.${value}`) }))]}
         />
       </SimpleGrid>
+      <Box mt="xs">
+        <Suspense>
+          <NewDatesWarning earliest={typed.earliest} latest={typed.latest} />
+        </Suspense>
+      </Box>
     </Fieldset>
   );
 }

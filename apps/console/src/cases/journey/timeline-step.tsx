@@ -1,0 +1,38 @@
+import { Group, Stack, Title } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import type { StepName } from './timeline-state.js';
+import './travel-timeline.css';
+
+const BADGES = {
+  current: ['step.current', 'action'],
+  running: ['step.running', 'info'],
+  done: ['step.done', 'success'],
+  open: ['not-yet', 'neutral'],
+} as const;
+
+interface Props {
+  readonly step: StepName;
+  readonly status: keyof typeof BADGES;
+  readonly children: ReactNode;
+}
+
+export function TimelineStep({ step, status, children }: Props) {
+  const { t } = useTranslation('journey');
+  const [label, tone] = BADGES[status];
+  const isCurrent = status === 'current';
+  return (
+    <li aria-current={isCurrent ? 'step' : undefined} data-done={status === 'done' || undefined}>
+      <Stack gap="xs">
+        <Group gap="xs">
+          <Title order={3} id={isCurrent ? 'next-travel-step' : undefined}>
+            {t(`step.${step}`)}
+          </Title>
+          <StatusBadge tone={tone}>{t(label)}</StatusBadge>
+        </Group>
+        {children}
+      </Stack>
+    </li>
+  );
+}
