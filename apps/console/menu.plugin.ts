@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 const SRC = join(import.meta.dirname, 'src');
 const OF_FRAME = /\/src\/shared\/app\/strings\/\w+\.json$/;
 
-/** What each folder calls its screens in that language, as `folder/key`. */
+/** What each folder calls its screens in that language, as `folder/key`. Tasks are screens too: the worklist names them. */
 function entriesIn(language: string): [string, string][] {
   return readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith(join('strings', language)))
@@ -14,7 +14,9 @@ function entriesIn(language: string): [string, string][] {
       const [, folder = ''] = file.split(sep);
       if (folder === 'app') return [];
       const words = Object.entries(JSON.parse(readFileSync(join(SRC, file), 'utf8')) as Record<string, string>);
-      return words.flatMap(([key, text]): [string, string][] => (/^menu\b/.test(key) ? [[`${folder}/${key}`, text]] : []));
+      return words.flatMap(([key, text]): [string, string][] =>
+        /^menu\b/.test(key) || (folder === 'tasks' && /^task\.[a-z-]+$/.test(key)) ? [[`${folder}/${key}`, text]] : [],
+      );
     });
 }
 

@@ -6,7 +6,7 @@ import { INVENTED_CASES } from '../../apps/demonstration/src/invented-cases.js';
 import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
 import { ConsoleInBrowser, show } from './browser.js';
 import { keyboardOf, saying } from './hands.js';
-import { findsNothing } from './looking.js';
+import { checkStep, findsNothing } from './looking.js';
 
 // A system of its own: these tests count the demonstration's cases.
 let consoles: ConsoleInBrowser;
@@ -22,6 +22,7 @@ afterEach(() => expect(consoles.complained()).toEqual([]));
 
 const closeGuide = (page: Page) => page.getByRole('button', { name: saying('app:guide.close') }).click();
 const column = (page: Page, at: number) => page.locator(`main tbody tr[data-index] > :nth-child(${at})`).allInnerTexts();
+const destinations = async (page: Page) => (await column(page, 2)).map((text) => text.split(/\s/)[0]);
 
 inFullRun('a counsellor without a case learns how to get one', async () => {
   const page = await consoles.signIn('konrad.counsellor');
@@ -42,25 +43,114 @@ test('an officer sees 15 cases at once, sorts them and reads the charts, all by 
   await closeGuide(page);
   await until(async () => (await column(page, 1)).length >= 15);
   const fifteenth = await page.locator('main tbody tr[data-index="14"]').boundingBox();
-  expect(fifteenth!.y + fifteenth!.height).toBeLessThanOrEqual(800);
   await page.getByText(saying('officer:worklist.tasks')).first().waitFor();
-  await findsNothing(page, 'worklist', 'light');
+  await checkStep(page, 'worklist');
+  expect(fifteenth!.y + fifteenth!.height).toBeLessThanOrEqual(800);
 
   const hands = keyboardOf(page);
   await hands.press(saying('officer:column.destination'));
-  await until(async () => (await column(page, 4))[0] === 'Albania' && (await column(page, 4))[1] === 'Albania');
+  await until(async () => (await destinations(page)).join().startsWith('Albania,Albania'));
   await page.keyboard.press('Space');
-  await until(async () => (await column(page, 4))[0] === 'Ukraine');
+  await until(async () => (await destinations(page))[0] === 'Ukraine');
   expect(await page.locator('[aria-sort=descending]').innerText()).toMatch(saying('officer:column.destination'));
 
   await show(page, '/dashboard');
   await until(async () => (await page.locator('.recharts-surface').count()) === 3);
-  await findsNothing(page, 'dashboard', 'light');
+  await checkStep(page, 'dashboard');
   await hands.press(new RegExp(saying('dashboard:as-table').source.slice(0, -'(?: \\*)?$'.length)));
   const stages = page.getByRole('region', { name: saying('dashboard:stages') });
   expect(await stages.locator('.recharts-surface').count()).toBe(0);
   const approved = stages.getByRole('row').filter({ has: page.getByRole('rowheader', { name: saying('terms:state.approved') }) });
   expect(await approved.getByRole('cell').innerText()).toBe('2');
+  await page.context().close();
+});
+
+test('an officer filters for forced returns, shows names, and finds the list unchanged after opening a case', async () => {
+  const page = await consoles.at('olga.officer', '/returns', { width: 1_366 });
+  await closeGuide(page);
+  await page.getByLabel(saying('officer:worklist.show')).selectOption('all');
+  await page.getByRole('button', { name: saying('officer:worklist.filter') }).click();
+  await page.getByLabel(saying('officer:register.returnBasis')).selectOption('forced');
+  await page.getByLabel(saying('officer:worklist.officer')).selectOption({ label: 'Omar Officer' });
+  await page.getByLabel(saying('officer:worklist.names')).check();
+  const { items } = (await consoles.mesh.get('olga.officer', '/api/returns?returnBasis=forced&order=due&names=true')).body;
+  const rows = items.map(({ caseNumber, name }) => `${caseNumber}\n${name}`);
+  expect(rows.length).toBeGreaterThan(0);
+  const isFiltered = () => until(async () => (await column(page, 1)).join() === rows.join());
+  await isFiltered();
+  await checkStep(page, 'worklist-filtered');
+
+  await page.getByRole('link', { name: items[0].caseNumber }).click();
+  await page.getByRole('heading', { level: 1, name: items[0].caseNumber }).waitFor();
+  // HEADER
+  await page.goBack();
+  await isFiltered();
+
+  await page.getByRole('button', { name: saying('officer:worklist.select') }).click();
+  await page.getByLabel(saying('officer:worklist.choose-all')).check();
+  await page.getByText(`Selected: ${rows.length}`).waitFor();
+  await page.context().close();
+});
+
+test('an approved return names its next step, and a monitor finds the child but is offered no names', async () => {
+  const { items } = (await consoles.mesh.get('olga.officer', '/api/returns?state=approved')).body;
+  expect(items.map(({ nextStep }) => nextStep.action)).toContain('notify');
+  const page = await consoles.signIn('mona.monitor', '/returns', { width: 1_366 });
+  await page.getByRole('button', { name: saying('officer:worklist.filter') }).click();
+  await page.getByLabel(saying('officer:worklist.children')).check();
+  await until(async () => (await column(page, 2)).join().replace(/\s+/g, ' ') === 'Moldova Child Assisted voluntary');
+  expect(await page.getByLabel(saying('officer:worklist.names')).count()).toBe(0);
+  await page.context().close();
+});
+
+/** Words that a cell breaks over two lines, and a table that is wider than its frame. */
+const BROKEN = `[...document.querySelectorAll('.work-list')].flatMap((list) => {
+  const found = list.scrollWidth > list.clientWidth ? ['clipped by ' + (list.scrollWidth - list.clientWidth)] : [];
+  const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT);
+  for (let text; (text = texts.nextNode()); )
+    for (const { 0: word, index } of text.data.matchAll(/\\p{L}+/gu)) {
+      const range = new Range();
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) found.push(word);
+    }
+  return found;
+})`;
+
+test.each([
+  ['fr', 1_366],
+  ['ru', 1_200],
+  ['fr', 360],
+  ['ar', 360],
+])('the worklist in %s at %i px clips nothing and breaks no word', async (language, width) => {
+  const page = await consoles.signIn('olga.officer', '/', { language, width });
+  await page.getByRole('button', { name: saying('app:guide.close', language) }).click();
+  await page.locator('main tbody tr[data-index]').first().waitFor();
+  await checkStep(page, `worklist-${language}-${width}`);
+  expect(await page.evaluate(BROKEN)).toEqual([]);
+  await page.context().close();
+});
+
+test('a monitor reaches all four reports from one menu entry, and empty statistics say when they start', async () => {
+  const page = await consoles.signIn('mona.monitor', '/statistics');
+  await page.getByRole('heading', { name: saying('statistics:first.title') }).waitFor();
+  await checkStep(page, 'reports-empty');
+  const tabs = page.getByRole('navigation', { name: saying('app:reports') }).getByRole('link');
+  await until(async () => (await tabs.count()) === 4);
+  expect(await page.locator('a.menu-entry[aria-current=true]').innerText()).toMatch(saying('app:reports'));
+  await page.getByRole('link', { name: /today.*Dashboard/ }).click();
+  await page.getByText(saying('dashboard:explained')).waitFor();
+  await page.context().close();
+});
+
+test('an identification officer starts on the referrals, whose filter survives a visit to another screen', async () => {
+  const page = await consoles.signIn('ida.identifier');
+  await page.waitForURL(/\/referrals$/);
+  const status = page.getByLabel(saying('app:list.status'));
+  await status.selectOption('confirmed');
+  await show(page, '/alerts');
+  await page.goBack();
+  expect(await status.inputValue()).toBe('confirmed');
   await page.context().close();
 });
 
@@ -79,7 +169,7 @@ test('a monitor finds each case once among the alerts, and reads the audit log a
 if (FULL_RUN)
   test.each([
     ['olga.officer', ['/returns', '/dashboard']],
-    ['mona.monitor', ['/alerts', '/record', '/dashboard']],
+    ['mona.monitor', ['/alerts', '/record', '/dashboard', '/statistics', '/returns']],
     ['konrad.counsellor', ['/returns']],
     ['otto.operator', ['/system']],
   ] as const)('the first screens of %s are accessible on a phone, from right to left', async (user, paths) => {

@@ -165,7 +165,7 @@ export function officerJourneys(scene: () => Scene): void {
       await hands.press(/^Waiting for a second signature: [1-9]/);
       await senior
         .getByRole('row', { name: caseNumberOf(caseRef) })
-        .getByText(saying('officer:worklist.your-turn'))
+        .getByText(saying('officer:step.second-signature'))
         .waitFor();
       await hands.press(new RegExp(`^${caseNumberOf(caseRef)}$`));
       await nextStep(senior).waitFor();

@@ -130,7 +130,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByLabel('Search pages').fill('Peop');
     expect(await barriers(page)).toEqual([]);
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { level: 1, name: 'People' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Colleagues' }).waitFor();
     // Who hears the page is told where they are, and is back where they were when something closes.
     const focused = (what: string): Promise<unknown> => page.evaluate(`document.activeElement.${what}`);
     await until(async () => (await focused('tagName')) === 'H1');

@@ -15,7 +15,7 @@ function printNextSteps(installation: Installation, link: string): void {
     'Run: npx return-safeguard start',
     ...(link.startsWith('https:') ? [proxy] : []),
     `Open this link to create the first administrator (role: operator). ${lifetimeOf(installation)}\n\n     ${link}\n`,
-    'Under People, invite a second operator. Together you invite everybody else.',
+    'Under Colleagues, invite a second operator. Together you invite everybody else.',
     'Run "npx return-safeguard doctor" to see what is still missing.',
   ];
   console.log(`\nReturn Safeguard is set up. Its settings are in ${layout.settingsFile}.\n`);

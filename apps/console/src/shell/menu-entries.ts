@@ -12,7 +12,6 @@ import {
   Globe,
   HeartHandshake,
   Inbox,
-  LayoutDashboard,
   List,
   ListChecks,
   MailX,
@@ -39,7 +38,7 @@ const GROUPS = {
     'partner/menu.follow-ups': CalendarCheck,
     'partner/menu.places': BedDouble,
     'alerts/menu': Bell,
-    'dashboard/menu': LayoutDashboard,
+    reports: ChartColumn,
     'officer/menu.register': Plus,
     'imports/menu': Upload,
   },
@@ -48,8 +47,6 @@ const GROUPS = {
     'sent-referrals/menu': Send,
     'sent-referrals/menu.new': Plus,
     'referral-packages/menu': Inbox,
-    'referral-statistics/menu': ChartColumn,
-    'referral-statistics/menu.assessment': ListChecks,
     'referral-privacy/menu': FileSearch,
   },
   oversight: {
@@ -59,7 +56,6 @@ const GROUPS = {
     'samples/menu': FileSearch,
     'suspensions/menu': OctagonPause,
     'record/menu': ScrollText,
-    'statistics/menu': ChartColumn,
   },
   countries: {
     'world/menu.countries': Globe,
@@ -92,12 +88,17 @@ const PLACES = Object.entries(GROUPS).flatMap(([group, icons]) =>
 );
 const UNLISTED = { group: 'casework', Icon: Circle } as const;
 
-/** The menu of these areas. The group with the user's first screen leads; a screen that `GROUPS` omits ends the casework group. */
+export const menuScreensOf = (areas: readonly Area[]): Omit<MenuEntry, 'Icon'>[] =>
+  areas.flatMap((area) => area.screens.filter(({ menu }) => menu !== undefined).map((screen) => ({ area, screen })));
+
+const keyOf = ({ area, screen }: Omit<MenuEntry, 'Icon'>): string => (screen.isReport ? 'reports' : `${area.folder}/${screen.menu ?? ''}`);
+
+/** The menu of these areas, with one entry for all reports. The group with the user's first screen leads; a screen that `GROUPS` omits ends the casework group. */
 export function menuOf(areas: readonly Area[], home: string | undefined): { group: GroupName; entries: MenuEntry[] }[] {
-  const entries = areas
-    .flatMap((area) => area.screens.filter(({ menu }) => menu !== undefined).map((screen) => ({ area, screen })))
+  const entries = menuScreensOf(areas)
+    .filter((entry, index, all) => all.findIndex((each) => keyOf(each) === keyOf(entry)) === index)
     .map((entry) => {
-      const at = PLACES.findIndex(({ key }) => key === `${entry.area.folder}/${entry.screen.menu ?? ''}`);
+      const at = PLACES.findIndex(({ key }) => key === keyOf(entry));
       return { ...entry, ...(PLACES[at] ?? UNLISTED), at: at < 0 ? PLACES.length : at };
     })
     .sort((one, other) => Number(other.screen.path === home) - Number(one.screen.path === home) || one.at - other.at);

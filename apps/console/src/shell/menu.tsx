@@ -1,9 +1,10 @@
-import { memo, useEffect, useRef } from 'react';
+import { memo, use, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import { homeOf } from '../shared/app/area.js';
 import type { Area } from '../shared/app/area.js';
 import { useMe } from '../shared/app/person.js';
+import { Reports } from '../shared/app/reports.js';
 import { menuOf } from './menu-entries.js';
 import type { MenuEntry } from './menu-entries.js';
 import { useMenuLabel } from './menu-label.js';
@@ -48,6 +49,7 @@ export function Menu({ areas, onChoose }: { readonly areas: readonly Area[]; rea
   const labelOf = useMenuLabel();
   const [here] = useLocation();
   const active = entryOf(here, areas);
+  const isAtReport = use(Reports).some(({ path }) => path === here);
   const groups = menuOf(areas, homeOf(areas, useMe().roles));
   return groups.map(({ group, entries }) => (
     <div key={group} className="menu-group" role="group" aria-label={t(`group.${group}`)}>
@@ -57,8 +59,8 @@ export function Menu({ areas, onChoose }: { readonly areas: readonly Area[]; rea
           key={`${area.folder} ${screen.path}`}
           screen={screen}
           Icon={Icon}
-          label={labelOf(area, screen.menu ?? '')}
-          current={here === screen.path ? 'page' : active === screen.path}
+          label={screen.isReport ? t('reports') : labelOf(area, screen.menu ?? '')}
+          current={here === screen.path ? 'page' : active === screen.path || (screen.isReport === true && isAtReport)}
           onChoose={onChoose}
         />
       ))}

@@ -6,9 +6,12 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import type { Area } from '../shared/app/area.js';
+import { Reports } from '../shared/app/reports.js';
 import { DemonstrationBanner } from './demonstration-banner.js';
 import { Beside } from './error-boundary.js';
 import { Menu } from './menu.js';
+import { menuScreensOf } from './menu-entries.js';
+import { useMenuLabel } from './menu-label.js';
 import { installSoon } from './install.js';
 import { Offline } from './offline.js';
 import { PersonMenu } from './person-menu.js';
@@ -43,6 +46,10 @@ export function Shell({
   const [asked, setAsked] = useState(0);
   const [isGuided, setGuided] = useState(() => settings.getItem(GUIDED) === null);
   const guided = areas.find(({ guide, screens }) => guide !== undefined && screens.some((screen) => screen.path === path));
+  const labelOf = useMenuLabel();
+  const reports = menuScreensOf(areas).flatMap(({ area, screen }) =>
+    screen.isReport ? [{ path: screen.path, label: labelOf(area, screen.menu ?? '') }] : [],
+  );
   const guide = (isWanted: boolean): void => {
     setGuided(isWanted);
     if (!isWanted) settings.setItem(GUIDED, 'yes');
@@ -82,7 +89,9 @@ export function Shell({
         </Group>
       </AppShell.Header>
       <AppShell.Navbar p="xs" aria-label={t('menu')} data-open={isOpen || undefined}>
-        <Menu areas={areas} onChoose={close} />
+        <Reports value={reports}>
+          <Menu areas={areas} onChoose={close} />
+        </Reports>
         <div className="menu-help">
           {guided !== undefined && (
             <button type="button" className="menu-entry" onClick={() => guide(!isGuided)}>
@@ -109,7 +118,7 @@ export function Shell({
             <Guide area={guided} close={() => guide(false)} />
           </Beside>
         )}
-        {children}
+        <Reports value={reports}>{children}</Reports>
       </AppShell.Main>
       {asked > 0 && (
         <Beside>

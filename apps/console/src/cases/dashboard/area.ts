@@ -4,5 +4,7 @@ import type { Area } from '../../shared/app/area.js';
 export const DASHBOARD: Area = {
   folder: 'dashboard',
   roles: ['officer', 'senior-officer', 'monitor'],
-  screens: [{ path: '/dashboard', menu: 'menu', load: () => import('./dashboard.js'), asks: [{ path: '/api/returns/figures' }] }],
+  screens: [
+    { path: '/dashboard', menu: 'menu', isReport: true, load: () => import('./dashboard.js'), asks: [{ path: '/api/returns/figures' }] },
+  ],
 };

@@ -4,10 +4,10 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { Page } from '../../shared/ui/page.js';
 import { STATE_TONES } from '../../shared/ui/state-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { ChartCard } from './chart-card.js';
+import { ReportPage } from './report-page.js';
 
 type Figures = components['schemas']['FiguresView'];
 
@@ -75,16 +75,16 @@ function Charts({ total, overdue, partial, separatesAssessment, stages, waiting,
   );
 }
 
-/** Working figures on the user's own caseload. Publishable statistics, with small numbers suppressed, are another screen. */
+/** Working figures on the user's own caseload. Publishable statistics, with small numbers suppressed, are another tab. */
 export function Screen() {
   const { t } = useTranslation('dashboard');
   const figures = api.useQuery('get', '/api/returns/figures');
   return (
-    <Page title={t('menu')} isWide>
+    <ReportPage>
       <Text c="dimmed" size="sm">
         {t('explained')}
       </Text>
       <Loaded query={figures}>{(loaded) => <Charts {...loaded} />}</Loaded>
-    </Page>
+    </ReportPage>
   );
 }

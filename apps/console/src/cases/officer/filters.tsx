@@ -1,12 +1,15 @@
-import { Button, Group, NativeSelect, Paper, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, NativeSelect, Paper, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { accountName } from '../history/account.js';
 import { filterOf, isAuthority, isSame, returnFilterOf } from './worklist-filter.js';
 import type { Filter } from './worklist-filter.js';
+
+const RETURN_BASES = ['forced', 'assisted-voluntary', 'voluntary'] as const;
 
 interface Props {
   readonly filter: Filter;
@@ -72,9 +75,10 @@ function Saved({ filter, change }: Props) {
 export default function Filters({ filter, change }: Props) {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
-  const { view, country = '', team = '', responsible, travelFrom = '', travelUntil = '' } = filter;
+  const { view, country = '', returnBasis = '', hasChild = false, team = '', responsible, travelFrom = '', travelUntil = '' } = filter;
   const countries = useCountries();
-  const set = (key: Exclude<keyof Filter, 'view'>, value: string): void => {
+  const officers = api.useQuery('get', '/api/returns/assignees', {}, { enabled: isAuthority(roles) }).data?.items ?? [];
+  const set = (key: Exclude<keyof Filter, 'view'>, value: string | true): void => {
     const others = Object.fromEntries(Object.entries(filter).filter(([name]) => name !== key)) as unknown as Filter;
     change(value === '' ? others : { ...others, [key]: value });
   };
@@ -87,6 +91,18 @@ export default function Filters({ filter, change }: Props) {
             value={country}
             data={[{ value: '', label: t('worklist.anywhere') }, ...countries]}
             onChange={({ currentTarget }) => set('country', currentTarget.value)}
+          />
+          <NativeSelect
+            label={t('register.returnBasis')}
+            value={returnBasis}
+            data={[{ value: '', label: t('view.all') }, ...RETURN_BASES.map((value) => ({ value, label: t(`basis.${value}`) }))]}
+            onChange={({ currentTarget }) => set('returnBasis', currentTarget.value)}
+          />
+          <Checkbox
+            mt={{ sm: 32 }}
+            label={t('worklist.children')}
+            checked={hasChild}
+            onChange={({ currentTarget }) => set('hasChild', currentTarget.checked || '')}
           />
           <TextInput
             type="date"
@@ -109,11 +125,13 @@ export default function Filters({ filter, change }: Props) {
                 onChange={({ currentTarget }) => set('team', currentTarget.value)}
               />
               <NativeSelect
-                label={t('responsible.title')}
+                label={t('worklist.officer')}
                 value={responsible ?? ''}
                 data={[
                   { value: '', label: t('view.all') },
                   { value: 'me', label: t('worklist.mine') },
+                  { value: 'nobody', label: t('worklist.nobody') },
+                  ...officers.map(({ user, name }) => ({ value: user, label: name ?? accountName(user) })),
                 ]}
                 onChange={({ currentTarget }) => set('responsible', currentTarget.value)}
               />

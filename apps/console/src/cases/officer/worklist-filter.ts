@@ -18,6 +18,8 @@ export type View = keyof typeof VIEWS;
 export interface Filter {
   readonly view: View;
   readonly country?: string;
+  readonly returnBasis?: NonNullable<ReturnFilter['returnBasis']>;
+  readonly hasChild?: boolean;
   readonly team?: string;
   readonly responsible?: string;
   readonly travelFrom?: string;

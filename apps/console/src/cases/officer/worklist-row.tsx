@@ -15,11 +15,12 @@ export type Summary = components['schemas']['ReturnSummary'];
 const News = lazy(() => import('../history/news.js'));
 
 const DAY_MS = 86_400_000;
-const NONE = '–';
+/** More open safeguards than this are counted, not named. */
+const MOST_NAMED = 2;
 
 /** The rows' translation functions, made once for the table: making them in each row would slow scrolling. */
 export function useWords() {
-  const { t } = useTranslation(['officer', 'terms']);
+  const { t } = useTranslation(['officer', 'terms', 'app']);
   const format = useFormat();
   const titleOf = useTitles();
   return useMemo(() => ({ t, format, titleOf }), [t, format, titleOf]);
@@ -30,23 +31,41 @@ interface Cell {
   readonly words: ReturnType<typeof useWords>;
 }
 
-/** What the case is waiting for, in one line. */
+/** What holds the case up, in a few words. */
 function detailsOf({ row, words: { t, titleOf } }: Cell): string {
-  const { state, reasons, progress } = row;
-  if (isBeingAssessed(row)) return t('worklist.tasks', { done: progress.done, total: progress.total });
+  const { state, reasons, progress, nextStep } = row;
+  if (nextStep?.action === 'refuse') return t('worklist.prohibited');
+  if (isBeingAssessed(row) || nextStep?.action === 'task') return t('worklist.tasks', { done: progress.done, total: progress.total });
   if (state === 'ready-for-decision' && reasons.includes('T-09')) return t('worklist.cooling-off');
-  if (state === 'ready-for-decision' && reasons.includes('T-06')) return t('view.second');
+  if (state === 'ready-for-decision' && reasons.includes('T-06') && nextStep === null) return t('view.second');
   if (reasons.includes('G-08')) return t('worklist.stopped');
   if (reasons.includes('G-07')) return t('worklist.objection');
-  return reasons.flatMap((code) => (code.startsWith('SG-') ? titleOf(code) : [])).join(comma());
+  const open = reasons.filter((code) => code.startsWith('SG-'));
+  return open.length > MOST_NAMED ? t('safeguards.title', { count: open.length }) : open.map((code) => titleOf(code)).join(comma());
 }
 
-function Details(cell: Cell) {
-  const details = detailsOf(cell);
-  const { news } = cell.row;
+function stepOf({ row: { nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
+  if (turnOf === 'nobody') return '';
+  // A task that an operator added to the rule file has no translation, and shows its id.
+  if (nextStep?.task != null) return t('step.task', { task: t(`app:tasks/task.${nextStep.task}`, { defaultValue: nextStep.task }) });
+  if (nextStep !== null && nextStep.action !== 'wait' && nextStep.action !== 'none') return t(`step.${nextStep.action}` as 'step.notify');
+  if (turnOf === 'system') return t('step.review');
+  return yourTurn ? t('step.contribute') : t('step.wait', { who: t(`terms:who.${turnOf as 'officer'}`) });
+}
+
+/** The step stands out where it is the reader's. */
+function NextStep(cell: Cell) {
+  const { yourTurn, news } = cell.row;
   return (
     <>
-      <div className="dimmed">{details}</div>
+      {yourTurn ? (
+        <strong className="toned" data-tone="info">
+          {stepOf(cell)}
+        </strong>
+      ) : (
+        stepOf(cell)
+      )}
+      <div className="dimmed">{detailsOf(cell)}</div>
       {news !== null && news.length > 0 && (
         <Suspense>
           <News kinds={news} />
@@ -56,10 +75,8 @@ function Details(cell: Cell) {
   );
 }
 
-/** Unknown facts raise the level, so it is not shown before the assessment is complete. */
-function Level({ row, words: { t } }: Cell) {
-  const { level } = row;
-  if (level === null || isBeingAssessed(row)) return NONE;
+function Level({ row: { knownLevel: level }, words: { t } }: Cell) {
+  if (level === null) return null;
   const name = t(`terms:level.${level}`);
   if (level === 'standard') return name;
   return (
@@ -69,60 +86,68 @@ function Level({ row, words: { t } }: Cell) {
   );
 }
 
-function Turn({ row: { yourTurn, turnOf }, words: { t } }: Cell) {
-  if (yourTurn)
-    return (
-      <span className="toned" data-tone="info">
-        {t('worklist.your-turn')}
-      </span>
-    );
-  return turnOf === 'nobody' ? NONE : t(`terms:who.${turnOf as 'officer'}`);
-}
-
 function Due({ row: { dueOn }, words: { t, format } }: Cell) {
-  if (dueOn === null) return NONE;
-  if (whenDue(dueOn) === 'due.on') return format.shortDay(dueOn);
+  if (dueOn === null) return null;
   return (
     <>
-      {format.shortDay(dueOn)} <StatusBadge tone="danger">{t('worklist.overdue')}</StatusBadge>
+      <span className="unbroken">{format.shortDay(dueOn)}</span>
+      {whenDue(dueOn) !== 'due.on' && (
+        <div className="toned" data-tone="danger">
+          {t('worklist.overdue')}
+        </div>
+      )}
     </>
   );
 }
 
 const daysSince = (time: string): number => Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MS));
 
-/** The cells of one case, in the order of `COLUMNS`. */
-export const Cells = memo(function Cells(cell: Cell) {
+/** The cells of one case, in the order of `COLUMNS`. `officer` is the responsible officer's name. */
+export const Cells = memo(function Cells({ officer, ...cell }: Cell & { readonly officer: string | undefined }) {
   const { row, words } = cell;
   const { t, format } = words;
-  const { caseRef, state, destinationCountry, travelWindow, turnOf, since } = row;
+  const { caseRef, name, state, destinationCountry, returnBasis, hasChild, travelWindow, turnOf, since } = row;
   return (
     <>
       <th scope="row">
         <Link className="work-title" href={`/returns/${caseRef}`} dir="ltr">
           {caseNumberOf(caseRef)}
         </Link>
+        {name !== null && (
+          <div>
+            <bdi>{name}</bdi>
+          </div>
+        )}
       </th>
+      <td>
+        {destinationCountry !== null && format.country(destinationCountry)} {hasChild && <StatusBadge tone="waiting">{t('worklist.child')}</StatusBadge>}
+<div className="dimmed">{returnBasis !== null && t(`type.${returnBasis as 'forced'}`)}</div>
+      </td>
       <td>
         {isBeingAssessed(row) ? (
           <StatusBadge tone="info">{t('worklist.in-progress')}</StatusBadge>
         ) : (
           <StateBadge state={state} name={t(`terms:state.${state}`)} />
         )}
+        {officer !== undefined && (
+          <div className="dimmed">
+            <bdi>{officer}</bdi>
+          </div>
+        )}
       </td>
-      <td>
-        <Details {...cell} />
+      <td className="whole">
+        <NextStep {...cell} />
       </td>
-      <td>{destinationCountry === null ? NONE : format.country(destinationCountry)}</td>
-      <td>{travelWindow === null ? NONE : format.shortDay(travelWindow.earliest)}</td>
       <td>
         <Level {...cell} />
       </td>
-      <td>
-        <Turn {...cell} />
+      <td className="unbroken" data-label={t('column.travel')}>
+        {travelWindow !== null && format.shortDay(travelWindow.earliest)}
       </td>
-      <td>{turnOf === 'nobody' ? NONE : format.span(daysSince(since), 'day')}</td>
-      <td>
+      <td className="unbroken" data-label={t('column.since')}>
+        {turnOf !== 'nobody' && format.span(daysSince(since), 'day')}
+      </td>
+      <td data-label={t('column.deadline')}>
         <Due {...cell} />
       </td>
     </>

@@ -1,28 +1,27 @@
-import { VisuallyHidden } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
 import type { Paged } from '../../shared/ui/all-pages.js';
 import { ListEnd } from '../../shared/ui/long-list.js';
 import { useVisibleRows } from '../../shared/ui/visible-rows.js';
+import { useAccountName } from '../history/account.js';
 import type { Order } from './worklist-filter.js';
 import { Cells, useWords } from './worklist-row.js';
 import type { Summary } from './worklist-row.js';
 
-/** Widths are in rem; the details take the rest. `orders` are the API's for ascending and descending. */
+/** Widths are in rem; the next step takes the rest. `orders` are the API's for ascending and descending. */
 const COLUMNS = [
   { name: 'case', width: 9.25 },
-  { name: 'state', width: 12.25, orders: ['state', '-state'] },
-  { name: 'details' },
-  { name: 'destination', width: 7, orders: ['destination', '-destination'] },
-  { name: 'travel', width: 5, orders: ['travel', '-travel'] },
-  { name: 'level', width: 6.5, orders: ['level', '-level'] },
-  { name: 'turn', width: 8.75 },
+  { name: 'destination', width: 8.75, orders: ['destination', '-destination'] },
+  { name: 'state', width: 10.5, orders: ['state', '-state'] },
+  { name: 'turn' },
+  { name: 'level', width: 4.5, orders: ['level', '-level'] },
+  { name: 'travel', width: 4.5, orders: ['travel', '-travel'] },
   // The shortest wait began last.
-  { name: 'since', width: 5.4, orders: ['-since', 'since'] },
+  { name: 'since', width: 4.5, orders: ['-since', 'since'] },
   { name: 'deadline', width: 4.25, orders: ['deadline', '-deadline'] },
 ] as const satisfies readonly { name: string; width?: number; orders?: readonly [Order, Order] }[];
 
-const ROW_HEIGHT = 33;
+const ROW_HEIGHT = 36;
 
 export type Chosen = ReadonlyMap<string, Summary>;
 
@@ -83,6 +82,7 @@ interface Props {
 export function WorklistTable({ rows, more, sorting, choosing }: Props) {
   const words = useWords();
   const { t } = words;
+  const nameOf = useAccountName();
   const visible = useVisibleRows<Summary, HTMLTableSectionElement>(rows, ({ caseRef }) => caseRef, ROW_HEIGHT, more);
   const { container, shown, measure, height, isPrinting } = visible;
   return (
@@ -93,7 +93,14 @@ export function WorklistTable({ rows, more, sorting, choosing }: Props) {
             <tr aria-rowindex={1}>
               {choosing !== undefined && (
                 <th scope="col" style={{ width: '2.4rem' }}>
-                  <VisuallyHidden>{t('worklist.select')}</VisuallyHidden>
+                  <input
+                    type="checkbox"
+                    aria-label={t('worklist.choose-all')}
+                    checked={rows.every(({ caseRef }) => choosing.chosen.has(caseRef))}
+                    onChange={({ currentTarget: { checked } }) =>
+                      choosing.choose(new Map(checked ? rows.map((row) => [row.caseRef, row]) : []))
+                    }
+                  />
                 </th>
               )}
               {COLUMNS.map((column) => {
@@ -117,7 +124,7 @@ export function WorklistTable({ rows, more, sorting, choosing }: Props) {
                   {choosing !== undefined && (
                     <Choice row={row} label={t('worklist.choose', { reference: caseNumberOf(row.caseRef) })} {...choosing} />
                   )}
-                  <Cells row={row} words={words} />
+                  <Cells row={row} words={words} officer={row.responsibleOfficer === null ? undefined : nameOf(row.responsibleOfficer)} />
                 </tr>
               );
             })}

@@ -1,16 +1,18 @@
 import { Button, Group, NativeSelect, Text, TextInput } from '@mantine/core';
-import { useDebouncedValue, useDisclosure } from '@mantine/hooks';
+import { useDebouncedValue } from '@mantine/hooks';
 import { ListFilter, Plus, Search } from 'lucide-react';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
+import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
 import type { Paged } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
+import { useRemembered } from '../../shared/ui/remembered.js';
 import { countOf, isAuthority, narrowerThanView, queryOf, VIEWS } from './worklist-filter.js';
 import type { Filter, Order, View } from './worklist-filter.js';
 import { WorklistTable } from './worklist-table.js';
@@ -27,11 +29,19 @@ const RequestedDocuments = lazy(() => import('../samples/requested-documents.js'
 interface Listing {
   readonly sorting: Sorting;
   readonly choosing: Choosing | undefined;
+  readonly names: boolean;
+}
+
+/** Parameters that are sent only when needed, so that the first request is the one that was prefetched. */
+function useExtras(names: boolean, order: Order) {
+  const language = useTranslation().i18n.language as Language;
+  return { ...(names && { names }), ...(order.endsWith('destination') && { language }) };
 }
 
 /** The returns of a view, page by page. */
-function Filtered({ filter, empty, ...listing }: Listing & { readonly filter: Filter; readonly empty: ReactNode }) {
-  const query = queryOf(filter, listing.sorting.order);
+function Filtered({ filter, empty, names, ...listing }: Listing & { readonly filter: Filter; readonly empty: ReactNode }) {
+  const { order } = listing.sorting;
+  const query = { ...queryOf(filter, order), ...useExtras(names, order) };
   const view = JSON.stringify(filter);
   const returns = api.useInfiniteQuery(
     'get',
@@ -61,7 +71,7 @@ const NO_MORE: Paged = {
 };
 
 /** The search text may be a name, so it is sent in the body and never in the address. */
-function Found({ wanted, ...listing }: Listing & { readonly wanted: string }) {
+function Found({ wanted, names, ...listing }: Listing & { readonly wanted: string }) {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
   const purpose = roles.includes('monitor') ? 'oversight' : 'safeguard-review';
@@ -69,7 +79,7 @@ function Found({ wanted, ...listing }: Listing & { readonly wanted: string }) {
   const found = api.useQuery(
     'post',
     '/api/returns/search',
-    { body: { q: wanted, limit: 100, order: order === 'due' ? 'newest' : order, purpose } },
+    { body: { q: wanted, limit: 100, order: order === 'due' ? 'newest' : order, purpose, ...useExtras(names, order) } },
     { gcTime: 0, placeholderData: (rows) => rows },
   );
   return (
@@ -126,26 +136,22 @@ function AwaitsCopy() {
   return <Suspense>{data !== undefined && data.items.length > 0 && <RequestedDocuments />}</Suspense>;
 }
 
-/** How the list was left: whoever comes back from a case finds it as it was. In memory alone, since what was looked for may be a name. */
-let left: { readonly filter: Filter; readonly typed: string; readonly order: Order } | undefined;
-
 const AFTER_TYPING_MS = 300;
 const NOBODY: Chosen = new Map();
 
 export function Screen() {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
-  const [filter, setFilter] = useState<Filter>(left?.filter ?? { view: isAuthority(roles) ? 'mine' : 'all' });
-  const [typed, setTyped] = useState(left?.typed ?? '');
-  const [order, sort] = useState(left?.order ?? 'due');
-  useEffect(() => {
-    left = { filter, typed, order };
-  }, [filter, typed, order]);
-  const [isFiltering, filtering] = useDisclosure();
+  const [filter, setFilter] = useRemembered<Filter>('returns filter', { view: isAuthority(roles) ? 'mine' : 'all' });
+  const [typed, setTyped] = useRemembered('returns search', '');
+  const [order, sort] = useRemembered<Order>('returns order', 'due');
+  const [names, setNames] = useRemembered('returns names', false);
+  const [isFiltering, setFiltering] = useRemembered('returns filtering', false);
+  const filters = Object.keys(narrowerThanView(filter)).length;
   const [isChoosing, setChoosing] = useState(false);
   const [chosen, choose] = useState(NOBODY);
   const [wanted] = useDebouncedValue(typed.trim(), AFTER_TYPING_MS);
-  const listing = { sorting: { order, sort }, choosing: isChoosing ? { chosen, choose } : undefined };
+  const listing = { sorting: { order, sort }, choosing: isChoosing ? { chosen, choose } : undefined, names };
   const stopChoosing = (): void => {
     setChoosing(false);
     choose(NOBODY);
@@ -164,9 +170,12 @@ export function Screen() {
       isWide
       actions={
         isAuthority(roles) && (
-          <Button component={Link} href="/returns/new" leftSection={<Plus />}>
-            {t('menu.register')}
-          </Button>
+          <Group gap="xs" align="flex-start">
+            <Suspense>{canExport && <ExportButton filter={queryOf(filter, order)} />}</Suspense>
+            <Button component={Link} href="/returns/new" leftSection={<Plus />}>
+              {t('menu.register')}
+            </Button>
+          </Group>
         )
       }
     >
@@ -192,15 +201,26 @@ export function Screen() {
           maxLength={120}
           onChange={(event) => setTyped(event.currentTarget.value)}
         />
-        <Button variant="default" leftSection={<ListFilter />} aria-expanded={isFiltering} onClick={filtering.toggle}>
+        <Button
+          variant={filters > 0 ? 'light' : 'default'}
+          leftSection={<ListFilter />}
+          aria-expanded={isFiltering}
+          onClick={() => setFiltering(!isFiltering)}
+        >
           {t('worklist.filter')}
+          {filters > 0 && ` (${String(filters)})`}
         </Button>
         {isAuthority(roles) && (
           <Button variant="default" aria-pressed={isChoosing} onClick={isChoosing ? stopChoosing : () => setChoosing(true)}>
             {t(isChoosing ? 'worklist.select-end' : 'worklist.select')}
           </Button>
         )}
-        <Suspense>{canExport && <ExportButton filter={queryOf(filter, order)} />}</Suspense>
+        {isAuthority(roles) && (
+          <label className="toggle">
+            <input type="checkbox" checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />
+            {t('worklist.names')}
+          </label>
+        )}
         {order !== 'due' && (
           <Button variant="subtle" onClick={() => sort('due')}>
             {t('worklist.reset-order')}

@@ -8,7 +8,13 @@ export const REFERRAL_STATISTICS: Area = {
   roles: ['monitor', 'identifier', 'analyst'],
   needsMechanism: true,
   screens: [
-    { path: '/referral-statistics', menu: 'menu', load: () => import('./referral-statistics.js'), words: LABELS },
-    { path: '/self-assessment', menu: 'menu.assessment', load: () => import('./self-assessment.js'), words: ['referral-mechanism'] },
+    { path: '/referral-statistics', menu: 'menu', isReport: true, load: () => import('./referral-statistics.js'), words: LABELS },
+    {
+      path: '/self-assessment',
+      menu: 'menu.assessment',
+      isReport: true,
+      load: () => import('./self-assessment.js'),
+      words: ['referral-mechanism'],
+    },
   ],
 };

@@ -7,8 +7,9 @@ import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { csvOf, download } from '../../shared/ui/download.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { Page } from '../../shared/ui/page.js';
+import { ReportPage } from '../../cases/dashboard/report-page.js';
 import { BarTable } from '../statistics/bar-table.js';
+import { FirstFigures } from '../statistics/first-figures.js';
 import { useCharts } from './charts.js';
 
 type Period = components['schemas']['ReferralPeriodView'];
@@ -63,11 +64,11 @@ export function Screen() {
   const { t } = useTranslation('referral-statistics');
   const found = api.useQuery('get', '/api/referral-statistics');
   return (
-    <Page title={t('menu')} isWide>
+    <ReportPage>
       <Text>{t('explained')}</Text>
       <Loaded query={found}>
-        {({ items }) => (items[0] === undefined ? <Text c="dimmed">{t('none')}</Text> : <Periods periods={items} first={items[0]} />)}
+        {({ items }) => (items[0] === undefined ? <FirstFigures covers={t('none')} /> : <Periods periods={items} first={items[0]} />)}
       </Loaded>
-    </Page>
+    </ReportPage>
   );
 }

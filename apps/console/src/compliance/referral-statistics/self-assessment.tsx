@@ -5,7 +5,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { Page } from '../../shared/ui/page.js';
+import { ReportPage } from '../../cases/dashboard/report-page.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 
@@ -91,7 +91,7 @@ export function Screen() {
     </Button>
   );
   return (
-    <Page title={t('menu.assessment')} actions={printing}>
+    <ReportPage actions={printing}>
       <Text>{t('assessment.explained')}</Text>
       <Loaded query={found}>
         {({ items }) => (
@@ -105,6 +105,6 @@ export function Screen() {
           </>
         )}
       </Loaded>
-    </Page>
+    </ReportPage>
   );
 }

@@ -4,5 +4,5 @@ import type { Area } from '../../shared/app/area.js';
 export const STATISTICS: Area = {
   folder: 'statistics',
   roles: ['monitor', 'senior-officer', 'analyst'],
-  screens: [{ path: '/statistics', menu: 'menu', load: () => import('./statistics.js') }],
+  screens: [{ path: '/statistics', menu: 'menu', isReport: true, load: () => import('./statistics.js') }],
 };

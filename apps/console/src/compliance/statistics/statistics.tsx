@@ -5,10 +5,11 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { Page } from '../../shared/ui/page.js';
+import { ReportPage } from '../../cases/dashboard/report-page.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { BarTable } from './bar-table.js';
 import { Destinations } from './destinations.js';
+import { FirstFigures } from './first-figures.js';
 
 type Quarter = components['schemas']['QuarterView'];
 
@@ -61,12 +62,12 @@ export function Screen() {
   const [chosen, setChosen] = useState<string>();
   const quarters = api.useQuery('get', '/api/statistics/intake');
   return (
-    <Page title={t('menu')}>
+    <ReportPage>
       <Text>{t('explained')}</Text>
       <Loaded query={quarters}>
         {({ items }) => {
           const shown = items.find(({ quarter }) => quarter === chosen) ?? items[0];
-          if (shown === undefined) return <Text c="dimmed">{t('no-quarter')}</Text>;
+          if (shown === undefined) return <FirstFigures covers={t('no-quarter')} />;
           return (
             <>
               <NativeSelect
@@ -81,6 +82,6 @@ export function Screen() {
           );
         }}
       </Loaded>
-    </Page>
+    </ReportPage>
   );
 }

@@ -7,6 +7,7 @@ const page = () => import('../referral/referral-page.js');
 export const REFERRALS: Area = {
   folder: 'referral-queue',
   roles: ['identifier', 'counsellor', 'representative', 'guardian', 'monitor'],
+  home: ['identifier'],
   needsMechanism: true,
   screens: [
     { path: '/referrals', menu: 'menu', load: () => import('./queue.js'), words: ['referral', 'referral-form', 'referral-mechanism'] },

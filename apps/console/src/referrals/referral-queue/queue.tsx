@@ -1,10 +1,11 @@
-import { Alert, Anchor, Checkbox, Group, NativeSelect, Text } from '@mantine/core';
+import { Alert, Anchor, Group, NativeSelect, Text } from '@mantine/core';
 import { REFERRAL_STATES } from '@safeguard/vocabulary/referral';
 import type { ReferralState } from '@safeguard/vocabulary/referral';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'wouter';
+import { Link, Redirect } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { useMe } from '../../shared/app/person.js';
 import { Failed, Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
@@ -39,6 +40,8 @@ function ByDeadline({ state, names }: { readonly state: ReferralState | ''; read
   const { t } = useTranslation(['referral-queue', 'app']);
   const query = { ...(state !== '' && { state }), ...(names && { names }) };
   const queue = api.useInfiniteQuery('get', '/api/referrals', { params: { query } }, BY_CURSOR);
+  // Identifiers start here, but where no mechanism is set up they work on returns.
+  const isUnused = useMechanisms().data?.items.length === 0;
   return (
     <Loaded query={queue}>
       {({ pages }) => (
@@ -49,7 +52,7 @@ function ByDeadline({ state, names }: { readonly state: ReferralState | ''; read
             keyOf={({ referralId }) => referralId}
             rowHeight={50}
             more={queue}
-            empty={t('empty')}
+            empty={isUnused ? <Redirect to="/returns" replace /> : t('empty')}
           >
             {(item) => <QueueRow item={item} />}
           </LongList>
@@ -69,9 +72,9 @@ export function Screen() {
   const [names, setNames] = useRemembered('referral names', !isMonitor && !isIdentifier);
   const [sought, seek] = useState('');
   return (
-    <Page title={t('menu')}>
+    <Page title={t('menu')} isWide>
       {(isIdentifier || isMonitor) && <HeldReturns />}
-      <Group align="flex-end">
+      <Group align="flex-end" gap="xs">
         {!isMonitor && <SearchForm onSearch={seek} />}
         <NativeSelect
           label={t('app:list.status')}
@@ -83,7 +86,10 @@ export function Screen() {
           onChange={({ currentTarget }) => setState(currentTarget.value as typeof state)}
         />
         {!isMonitor && (
-          <Checkbox mb={8} label={t('names')} checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />
+          <label className="toggle">
+            <input type="checkbox" checked={names} onChange={({ currentTarget }) => setNames(currentTarget.checked)} />
+            {t('names')}
+          </label>
         )}
       </Group>
       {sought === '' ? (

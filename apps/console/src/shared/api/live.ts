@@ -39,6 +39,8 @@ function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' |
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
   if (path === '/api/referrals') return event.alertId !== undefined && named['names'] !== true;
   if (path === '/api/returns/search') return hasFound(state.data, event.caseRef);
+  // The header of a case asks for its one row, with the name.
+  if (path === '/api/returns' && named['q'] !== undefined) return named['q'] === event.caseRef;
   // An alert names a referral by its `caseRef`.
   const subject = named['caseRef'] ?? named['referralId'];
   return subject === undefined ? LISTS.test(path) : subject === event.caseRef && !path.endsWith('/comparison');

@@ -11818,6 +11818,8 @@ export interface paths {
                 query?: {
                     state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
                     country?: string;
+                    returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
+                    hasChild?: boolean;
                     responsible?: string;
                     team?: string;
                     awaitsSecondSignature?: boolean;
@@ -11826,8 +11828,10 @@ export interface paths {
                     q?: string;
                     system?: string;
                     number?: string;
-                    /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code, `travel` by its first day, `deadline` by `dueOn`. Returns without a value come last. */
+                    /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last. */
                     order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
+                    language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+                    names?: boolean;
                     limit?: number;
                     cursor?: string;
                 };
@@ -11994,6 +11998,8 @@ export interface paths {
             parameters: {
                 query?: {
                     country?: string;
+                    returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
+                    hasChild?: boolean;
                     responsible?: string;
                     team?: string;
                     travelFrom?: string;
@@ -12044,12 +12050,14 @@ export interface paths {
                 query?: {
                     state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
                     country?: string;
+                    returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
+                    hasChild?: boolean;
                     responsible?: string;
                     team?: string;
                     awaitsSecondSignature?: boolean;
                     travelFrom?: string;
                     travelUntil?: string;
-                    /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code, `travel` by its first day, `deadline` by `dueOn`. Returns without a value come last. */
+                    /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last. */
                     order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
                     language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
                 };
@@ -22556,6 +22564,14 @@ export interface components {
             linkId: string;
             neverSeen: string[];
         };
+        ListStepView: {
+            /**
+             * @description `wait`: see `turnOf`
+             * @enum {string}
+             */
+            action: "register" | "refuse" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "refer" | "wait" | "none";
+            task: string | null;
+        };
         ListedReferralView: {
             /** Format: uuid */
             referralId: string;
@@ -25018,6 +25034,9 @@ export interface components {
             state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /** @example AL */
             country?: string;
+            /** @enum {string} */
+            returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
+            hasChild?: boolean;
             responsible?: string;
             team?: string;
             awaitsSecondSignature?: boolean;
@@ -25067,6 +25086,13 @@ export interface components {
             progress: components["schemas"]["ProgressView"];
             /** @enum {string|null} */
             level: "standard" | "elevated" | "high" | "critical" | null;
+            /** @enum {string|null} */
+            knownLevel: "standard" | "elevated" | "high" | "critical" | null;
+            /** @example forced */
+            returnBasis: string | null;
+            hasChild: boolean;
+            name: string | null;
+            nextStep: components["schemas"]["ListStepView"] | null;
             responsibleOfficer: string | null;
             team: string | null;
             news: string[] | null;
@@ -25386,6 +25412,9 @@ export interface components {
             state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /** @example AL */
             country?: string;
+            /** @enum {string} */
+            returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
+            hasChild?: boolean;
             responsible?: string;
             team?: string;
             awaitsSecondSignature?: boolean;
@@ -25397,11 +25426,14 @@ export interface components {
             system?: string;
             number?: string;
             /**
-             * @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code, `travel` by its first day, `deadline` by `dueOn`. Returns without a value come last.
+             * @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last.
              * @default newest
              * @enum {string}
              */
             order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
+            /** @enum {string} */
+            language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+            names?: boolean;
             /** @default 50 */
             limit?: number;
             cursor?: string;

@@ -13,6 +13,8 @@ export interface ScreenAt {
   readonly asks?: readonly { readonly path: keyof paths; readonly query?: Readonly<Record<string, unknown>> }[];
   /** Key of the area's catalogue for its entry in the menu; without it the screen is reached from another. */
   readonly menu?: string;
+  /** It is a tab of the page "Reports", and all of these share one menu entry. `menu` then names the tab. */
+  readonly isReport?: true;
 }
 
 /** The screens of some roles: a feature folder with its own strings. */

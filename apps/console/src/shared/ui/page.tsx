@@ -5,6 +5,8 @@ import type { ReactNode } from 'react';
 interface Props {
   /** Also the title of the window: nothing of a person belongs in it. */
   readonly title: string;
+  /** Shown beside the heading, and never in the window's title. */
+  readonly subject?: ReactNode;
   readonly actions?: ReactNode;
   /** For tables and charts, which gain from a wide window. */
   readonly isWide?: boolean;
@@ -12,7 +14,7 @@ interface Props {
 }
 
 /** A screen. Its heading takes the focus when it appears, so that people who hear the page know where they are. */
-export function Page({ title, actions, isWide = false, children }: Props) {
+export function Page({ title, subject, actions, isWide = false, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus();
@@ -26,6 +28,7 @@ export function Page({ title, actions, isWide = false, children }: Props) {
         <Title order={1} ref={heading} tabIndex={-1}>
           {title}
         </Title>
+        {subject}
         {actions}
       </Group>
       {children}

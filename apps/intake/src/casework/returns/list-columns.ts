@@ -1,5 +1,6 @@
-import { OVERALL_LEVELS } from '@safeguard/contracts';
+import { COUNTRIES, OVERALL_LEVELS } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
+import { TASK_RULES } from '../../person/rules/task-rules.js';
 
 /** The states in the order in which a case passes through them. */
 export const STATES_IN_ORDER = [
@@ -20,21 +21,47 @@ export const STATES_IN_ORDER = [
 ] as const satisfies readonly ReturnState[];
 
 const placeIn = (values: readonly string[], value: string): string =>
-  `to_char(array_position('{${values.join(',')}}'::text[], ${value}), 'FM00')`;
+  `to_char(array_position('{${values.join(',')}}'::text[], ${value}), 'FM000')`;
 const instant = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS')`;
 const ofRevision = (value: string): string =>
   `(SELECT ${value} FROM return_revision v WHERE v.return_id = p.return_id AND v.revision = p.revision)`;
 
+const latestReview = (value: string): string =>
+  `(SELECT ${value} FROM risk_review r WHERE r.return_id = p.return_id AND r.revision = p.revision ORDER BY r.version DESC LIMIT 1)`;
+
+const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+const STATED_DANGERS = Object.entries(TASK_RULES.adverseIf)
+  .flatMap(([fact, values]) => values.map((value) => `v.facts @> ${literal(JSON.stringify({ [fact]: value }))}`))
+  .join(' OR ');
+
+/** `isBeingAssessed` for the return `p`: it is blocked, but by no hold, stated danger, stated bar or adverse finding. */
+const IS_BEING_ASSESSED = `(p.state = 'blocked' AND NOT p.state_reasons && '{G-07,G-08,G-09,G-11}'
+  AND NOT EXISTS (SELECT FROM unnest(p.attention) AS alert (key) WHERE alert.key ~ '^AL-0[23](#.+)?$')
+  AND ${ofRevision(STATED_DANGERS)} IS NOT TRUE
+  AND ${latestReview(`jsonb_path_exists(r.safeguards, '$.open[*] ? (@.standing == "adverse" && @.effect != "advisory")')`)} IS NOT TRUE)`;
+
+export const LEVEL = latestReview('r.overall_level');
+/** Unknown facts alone can make a level high, so it is neither shown nor sorted by while they are all that blocks a return. */
+export const KNOWN_LEVEL = `CASE WHEN NOT ${IS_BEING_ASSESSED} THEN ${LEVEL} END`;
+
+const byName = new Map<string, readonly string[]>();
+
+function countriesByName(language: string): readonly string[] {
+  const known = byName.get(language);
+  if (known !== undefined) return known;
+  const [names, collator] = [new Intl.DisplayNames(language, { type: 'region' }), new Intl.Collator(language)];
+  const codes = COUNTRIES.map(([code]) => code).sort((one, other) => collator.compare(names.of(one) ?? one, names.of(other) ?? other));
+  byName.set(language, codes);
+  return codes;
+}
+
 /** The columns by which a list can be sorted, as SQL for the return `p`: capitals or digits that sort as text, or null. */
 const SORT_KEYS = {
-  state: placeIn(STATES_IN_ORDER, 'p.state'),
+  state: `${placeIn(STATES_IN_ORDER, 'p.state')} || CASE WHEN ${IS_BEING_ASSESSED} THEN '0' ELSE '1' END`,
   destination: ofRevision('v.destination_country'),
   travel: ofRevision(`to_char(v.window_earliest, 'YYYYMMDD')`),
-  // Unknown facts alone can make a blocked return's level high. Without the alert on a stated danger, it sorts as having no level.
-  level: `(SELECT CASE WHEN p.state <> 'blocked' OR r.overall_level IN ('standard', 'elevated') OR p.attention::text LIKE '%AL-03%'
-                       THEN ${placeIn(OVERALL_LEVELS, 'r.overall_level')} END FROM risk_review r
-            WHERE r.return_id = p.return_id AND r.revision = p.revision ORDER BY r.version DESC LIMIT 1)`,
-  since: instant('p.state_since'),
+  level: placeIn(OVERALL_LEVELS, KNOWN_LEVEL),
+  since: `CASE WHEN p.turn_of <> 'nobody' THEN ${instant('p.state_since')} END`,
   deadline: instant('p.due_at'),
 } as const;
 
@@ -43,9 +70,11 @@ type Column = keyof typeof SORT_KEYS;
 export type ColumnOrder = Column | `-${Column}`;
 
 /** The sort key of an order. Returns without a value come last in both directions. */
-export function sortKeyOf(order: ColumnOrder): { readonly key: string; readonly isDescending: boolean } {
+export function sortKeyOf(order: ColumnOrder, language: string | undefined): { readonly key: string; readonly isDescending: boolean } {
   const isDescending = order.startsWith('-');
-  const value = SORT_KEYS[order.replace('-', '') as Column];
+  const column = order.replace('-', '') as Column;
+  const value =
+    column === 'destination' && language !== undefined ? placeIn(countriesByName(language), SORT_KEYS[column]) : SORT_KEYS[column];
   return { key: `(coalesce(${value}, '${isDescending ? '!' : '~'}') COLLATE "C")`, isDescending };
 }
 

@@ -3,6 +3,8 @@ import { AWAY_AFTER_DAYS } from '@safeguard/contracts';
 /** What a list of returns is narrowed to within its states. */
 export interface Narrowing {
   readonly country?: string;
+  readonly returnBasis?: string;
+  readonly hasChild?: boolean;
   readonly responsible?: string;
   readonly team?: string;
   readonly travelFrom?: string;
@@ -16,8 +18,11 @@ export type Reach = { readonly organisation: string } | { readonly invited: stri
 export type Place = (value: unknown) => string;
 
 /** As somebody asks for it: `me` is whoever asks. */
-export function narrowingOf(userId: string, { country, responsible, team, travelFrom, travelUntil }: Narrowing): Narrowing {
+export function narrowingOf(userId: string, query: Narrowing): Narrowing {
+  const { country, returnBasis, hasChild, responsible, team, travelFrom, travelUntil } = query;
   return {
+    ...(returnBasis === undefined ? {} : { returnBasis }),
+    ...(hasChild === undefined ? {} : { hasChild }),
     ...(country === undefined ? {} : { country }),
     ...(responsible === undefined ? {} : { responsible: responsible === 'me' ? userId : responsible }),
     ...(team === undefined ? {} : { team }),
@@ -26,9 +31,15 @@ export function narrowingOf(userId: string, { country, responsible, team, travel
   };
 }
 
+/** `hasStatedChild` of `statementsIn`, for the revision `v`. */
+export const HAS_CHILD = `((v.facts ->> 'isChild' = 'yes' OR v.facts ->> 'dependentChildren' = 'yes'
+  OR v.facts ->> 'isChild' IS DISTINCT FROM 'no' AND v.facts ->> 'childSituation' IN ('with-parent', 'separated', 'unaccompanied')) IS TRUE)`;
+
 /** What is asked of the revision that is in force. */
-function revisionHas({ country, travelFrom, travelUntil }: Narrowing, place: Place): readonly string[] {
+function revisionHas({ country, returnBasis, hasChild, travelFrom, travelUntil }: Narrowing, place: Place): readonly string[] {
   const wanted = [
+    ...(returnBasis === undefined ? [] : [`v.facts ->> 'returnBasis' = ${place(returnBasis)}`]),
+    ...(hasChild === undefined ? [] : [`${HAS_CHILD} = ${place(hasChild)}::boolean`]),
     ...(country === undefined ? [] : [`v.destination_country = ${place(country)}`]),
     ...(travelFrom === undefined ? [] : [`v.window_latest >= ${place(travelFrom)}::date`]),
     ...(travelUntil === undefined ? [] : [`v.window_earliest <= ${place(travelUntil)}::date`]),
@@ -52,14 +63,17 @@ export const ACTS_IN_PERSON = `(SELECT o.user_id FROM account o WHERE o.user_id 
 export const awaitsSecondOfOthers = (reader: string): string =>
   `'T-06' = ANY (p.state_reasons) AND accounts_barred_from_step('second-signature', p.return_id, ARRAY[${reader}::text]) = '{}'`;
 
+const isWith = (responsible: string, place: Place): string =>
+  responsible === 'nobody'
+    ? `${ACTS_IN_PERSON} IS NULL`
+    : `(p.responsible_officer = ${place(responsible)} OR p.deputy = ${place(responsible)} AND ${STANDS_IN})`;
+
 /** Conditions on the row `p` of a return. */
 export function narrowedTo(narrowing: Narrowing, place: Place): readonly string[] {
   const { responsible, team } = narrowing;
   return [
     ...revisionHas(narrowing, place),
-    ...(responsible === undefined
-      ? []
-      : [`(p.responsible_officer = ${place(responsible)} OR p.deputy = ${place(responsible)} AND ${STANDS_IN})`]),
+    ...(responsible === undefined ? [] : [isWith(responsible, place)]),
     ...(team === undefined ? [] : [`p.team = ${place(team)}`]),
   ];
 }

@@ -71,6 +71,7 @@ export class PlannedReturnController {
 
   @Get()
   @Allows('return.read')
+  @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: ReturnPage, description: 'Newest first' })
   @ApiProblems('bad-cursor', 'invalid-fields')
   list(@CurrentCaller() caller: Caller, @Query() query: ListQuery): Promise<ReturnPage> {

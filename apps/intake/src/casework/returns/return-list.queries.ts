@@ -1,23 +1,21 @@
 import { RETURN_STATES } from '@safeguard/contracts';
-import type { OverallLevel, ReturnState } from '@safeguard/contracts';
+import type { OverallLevel } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { sortKeyOf } from './list-columns.js';
+import { KNOWN_LEVEL, LEVEL, sortKeyOf } from './list-columns.js';
 import type { ColumnOrder } from './list-columns.js';
-import { ACTS_IN_PERSON, ACTS_TODAY, awaitsSecondOfOthers, narrowedTo, STANDS_IN, valuesOf } from './list-filter.js';
+import { ACTS_IN_PERSON, ACTS_TODAY, awaitsSecondOfOthers, HAS_CHILD, narrowedTo, STANDS_IN, valuesOf } from './list-filter.js';
 import type { Narrowing, Place, Reach } from './list-filter.js';
+import type { StoredTurn } from './list-step.js';
 
-export interface ListRow {
+export interface ListRow extends StoredTurn {
   readonly returnId: string;
   readonly caseRef: string;
   readonly authority: string;
   readonly revision: number;
-  readonly state: ReturnState;
-  readonly reasons: readonly string[];
   /** Asked only of an enforced return that is ready for a decision. */
   readonly consentWithdrawnAt: Date | null;
   readonly since: Date;
   readonly dueAt: Date | null;
-  readonly turnOf: string;
   readonly registeredAt: Date;
   readonly responsibleOfficer: string | null;
   readonly actsInPerson: string | null;
@@ -29,6 +27,9 @@ export interface ListRow {
   readonly windowEarliest: string | null;
   readonly windowLatest: string | null;
   readonly level: OverallLevel | null;
+  readonly knownLevel: OverallLevel | null;
+  readonly returnBasis: string | null;
+  readonly hasChild: boolean;
   readonly news: readonly string[] | null;
   readonly position: readonly string[];
 }
@@ -43,6 +44,8 @@ export interface ListFilter extends Narrowing {
   /** Returns that a search found; undefined where nothing is searched for. */
   readonly returnIds?: readonly string[];
   readonly order: ListOrder;
+  /** Of the names by which destinations are sorted. */
+  readonly language?: string | undefined;
   /** Position of the last row of the page before. */
   readonly after?: readonly string[];
   readonly limit: number;
@@ -88,9 +91,9 @@ const ORDERS = {
 export type ListOrder = keyof typeof ORDERS | ColumnOrder;
 
 /** No index serves an order by column: each page reads all returns that match the filter. */
-function orderOf(order: ListOrder): Order {
+function orderOf({ order, language }: ListFilter): Order {
   if (order === 'newest' || order === 'due') return ORDERS[order];
-  const { key, isDescending } = sortKeyOf(order);
+  const { key, isDescending } = sortKeyOf(order, language);
   const [direction, beyond] = isDescending ? ['DESC', '<'] : ['ASC', '>'];
   return {
     by: () => `${key} ${direction}, p.return_id ${direction}`,
@@ -119,6 +122,15 @@ const newsFor = (reader: string): string => `
                 ORDER BY 1)
      FROM case_look l WHERE l.return_id = p.return_id AND l.user_id = ${reader}),
     (SELECT ARRAY['never-opened'] FROM act s WHERE p.responsible_officer = ${reader} AND s.return_id = p.return_id AND s.kind = 'submit' AND s.recorded_by <> ${reader} LIMIT 1))`;
+
+/** How far an approved return has come. The case page knows more, such as that a lawyer is still to be notified. */
+const TRAVEL_STEP = `CASE WHEN p.state <> 'approved' THEN NULL
+  WHEN NOT EXISTS (SELECT FROM notified n WHERE n.return_id = p.return_id AND n.understood
+                      AND (n.decision_revision, n.attempt) = (SELECT d.revision, d.attempt FROM decision d WHERE d.return_id = p.return_id
+                                                               ORDER BY d.revision DESC, d.attempt DESC LIMIT 1)
+                      AND NOT is_retracted(p.return_id, n.act_id)) THEN 'notify'
+  WHEN cardinality(journeys_at(p.return_id, 'infinity')) = 0 THEN 'itinerary'
+  ELSE 'depart' END`;
 
 interface Groups {
   readonly from: string;
@@ -187,7 +199,7 @@ function groupsOf({ of, states = RETURN_STATES, returnIds, order }: ListFilter, 
 /** A query for the rows of the page and some more: the first few of each group. */
 function candidates(filter: ListFilter, places: Places): string {
   const { place, reader, limit } = places;
-  const order = orderOf(filter.order);
+  const order = orderOf(filter);
   const wanted = [...(filter.awaitsSecondSignature === true ? [awaitsSecondOfOthers(reader)] : []), ...narrowedTo(filter, place)];
   const after = filter.after?.map(place);
   const firstOf = ({ from, where, rank }: Groups): string => {
@@ -205,7 +217,7 @@ function candidates(filter: ListFilter, places: Places): string {
 export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]> {
   const values: unknown[] = [];
   const place = (value: unknown): string => `$${String(values.push(value))}`;
-  const order = orderOf(filter.order);
+  const order = orderOf(filter);
   const [reader, limit] = [`${place(filter.reader.userId)}::text`, `${place(filter.limit)}::int`];
   const roles = filter.order === 'due' ? place(filter.reader.roles) : '';
   const rank = `(CASE WHEN ${isOwnTurn(reader)} THEN 0 ELSE ${rankOf('p.turn_of', roles)} END)`;
@@ -220,8 +232,9 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
             CASE WHEN p.state = 'ready-for-decision' AND v.own_wish IS NOT TRUE THEN consent_withdrawn_at(p.return_id) END AS "consentWithdrawnAt",
             v.destination_country AS "destinationCountry",
             v.destination_region AS "destinationRegion", v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest",
-            (SELECT r.overall_level FROM risk_review r WHERE r.return_id = p.return_id AND r.revision = p.revision
-              ORDER BY r.version DESC LIMIT 1) AS level, ${newsFor(reader)} AS news, ${order.position(rank)} AS position
+            nullif(v.facts ->> 'returnBasis', 'unknown') AS "returnBasis", ${HAS_CHILD} AS "hasChild",
+            p.turn_about AS "turnAbout", ${'organisation' in filter.of ? TRAVEL_STEP : 'NULL'} AS "travelStep",
+            ${LEVEL} AS level, ${KNOWN_LEVEL} AS "knownLevel", ${newsFor(reader)} AS news, ${order.position(rank)} AS position
        FROM (SELECT p.* FROM (${candidates(filter, { place, reader, roles, limit, rank })}) p ORDER BY ${order.by(rank)} LIMIT ${limit}) p
        LEFT JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       ORDER BY ${order.by(rank)}`,

@@ -1,14 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import { caseNumberOf, dayOf, isUuid } from '@safeguard/contracts';
 import type { Purpose } from '@safeguard/contracts';
-import { isAllowed, isAllowedIn, isShown, purposeOf } from '@safeguard/identity';
+import { isAllowed, isAllowedIn, isInScope, isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { badCursor, decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import {
+  badCursor,
+  decodeCursor,
+  encodeCursor,
+  isCursorInstant,
+  recordAudit,
+  recordList,
+  recordNames,
+  Transactions,
+} from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { isCoolingOff } from '../../case/approval-rules/cooling-off.js';
-import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import { loadProgress } from '../tasks/task-files.service.js';
+import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
+import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { TaskFile } from '../tasks/task-file.js';
+import { loadTaskFiles } from '../tasks/task-files.service.js';
+import { DRAFT_PROGRESS, progressOf, tasksOf } from '../tasks/task-list.js';
+import { loadPrincipals } from './list-names.queries.js';
+import { listStepOf } from './list-step.js';
 import { isSortKey } from './list-columns.js';
 import { isFoundBy, queryCompounds } from '../../vault/identity-vault/search-words.js';
 import { narrowingOf } from './list-filter.js';
@@ -72,6 +86,7 @@ export class ReturnListService {
         ...narrowingOf(caller.userId, query),
         ...(found === undefined ? {} : { returnIds: found.returnIds }),
         order,
+        language: query.language,
         ...(after === undefined ? {} : { after }),
       });
       const page = rows.slice(0, limit);
@@ -79,17 +94,38 @@ export class ReturnListService {
       const shown = page.map(({ caseRef }) => caseRef);
       if (purpose !== undefined) await this.recordSearch(tx, caller, purpose, found, page);
       else await recordList(tx, { action: 'return.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
-      const progressOf = await loadProgress(
-        tx,
-        page.map(({ returnId }) => returnId),
-        this.clock.now(),
-      );
+      const returnIds = page.map(({ returnId }) => returnId);
+      const files = await loadTaskFiles(tx, returnIds, this.clock.now());
+      const names = query.names === true && mayListNames(caller) ? await this.names(tx, caller, page) : undefined;
       return {
-        items: page.map((row) => ({ ...summary(row, caller, this.clock.now()), progress: progressOf(row.returnId) })),
+        items: page.map((row) => ({
+          ...summary(row, files.get(row.returnId), caller, this.clock.now()),
+          name: names?.get(row.returnId) ?? null,
+        })),
         next: rows.length > limit && last !== undefined ? encodeCursor(last.position) : null,
         partial: found?.partial ?? false,
       };
     });
+  }
+
+  /** The principals' names by return id. Each name is logged. A person whose key is lost is left out, so that the list still opens. */
+  private async names(tx: Tx, caller: Caller, page: readonly ListRow[]): Promise<ReadonlyMap<string, string>> {
+    const principals = await loadPrincipals(
+      tx,
+      page.map(({ returnId }) => returnId),
+    );
+    const vault = await this.vault.openReadablePersons(principals.map(({ personRef }) => personRef));
+    const names = new Map<string, string>();
+    for (const { returnId, personRef, sealed } of principals) {
+      const identity: Identity | undefined = vault.knows(personRef)
+        ? unlessLost(() => vault.open(`person:${personRef}`, sealed))
+        : undefined;
+      const [name] = identity?.names ?? [];
+      if (name !== undefined) names.set(returnId, name.full ?? [name.given, name.family].filter(Boolean).join(' '));
+    }
+    const shown = page.filter(({ returnId }) => names.has(returnId)).map(({ caseRef }) => caseRef);
+    await recordNames(tx, { action: 'return.read-identity', caller, shown, purpose: 'safeguard-review' }, this.clock.now());
+    return names;
   }
 
   /** What was looked for is not on record: it may be a name. What it was for is, what it showed, and whom it recognised. */
@@ -131,7 +167,13 @@ export function reachOf({ roles, organisation, userId }: Caller): ListFilter['of
   return isAllowedIn('own', roles, 'return.read') ? { organisation } : { invited: userId };
 }
 
-function summary(row: ListRow, caller: Caller, now: Date): Omit<ReturnSummary, 'progress'> {
+const mayListNames = (caller: Caller): boolean =>
+  'organisation' in reachOf(caller) &&
+  isAllowedIn('own', caller.roles, 'return.read-identity') &&
+  (caller.scopes === undefined || isInScope(caller.scopes, 'return.read-identity'));
+
+function summary(row: ListRow, file: TaskFile | undefined, caller: Caller, now: Date): Omit<ReturnSummary, 'name'> {
+  const tasks = file === undefined ? [] : tasksOf(file);
   const own = row.authority === caller.organisation && isShown('return.own-notes', caller.roles);
   return {
     caseRef: row.caseRef,
@@ -149,6 +191,11 @@ function summary(row: ListRow, caller: Caller, now: Date): Omit<ReturnSummary, '
     destinationRegion: row.destinationRegion,
     travelWindow: windowOf(row.windowEarliest, row.windowLatest),
     level: row.level,
+    knownLevel: row.knownLevel,
+    returnBasis: row.returnBasis,
+    hasChild: row.hasChild,
+    progress: file === undefined ? DRAFT_PROGRESS : progressOf(file, tasks),
+    nextStep: own ? listStepOf(row, file && { review: file.review, tasks }, caller.roles) : null,
     responsibleOfficer: own ? row.responsibleOfficer : null,
     team: own ? row.team : null,
     news: row.news,

@@ -21,6 +21,8 @@ import type { Halt } from '../../case/state/case-snapshot.js';
 import { TURNS } from '../../case/state/whose-turn.js';
 import type { Turn, TurnAbout } from '../../case/state/whose-turn.js';
 import { ProgressView } from '../tasks/task.dto.js';
+import { LIST_STEPS } from './list-step.js';
+import type { ListStep } from './list-step.js';
 
 /** What is answered about returns. Bodies that are sent: `planned-return.dto.ts`. */
 const DAY = { format: 'date', type: String } as const;
@@ -61,6 +63,12 @@ export class OpenSafeguardView {
   @ApiProperty({ enum: ['first', 'second', 'overtaken'], type: String, nullable: true }) lift!: 'first' | 'second' | 'overtaken' | null;
 }
 
+export class ListStepView implements ListStep {
+  @ApiProperty({ enum: LIST_STEPS, description: '`wait`: see `turnOf`' }) action!: ListStep['action'];
+  /** The id of the task, for the action `task`. */
+  @ApiProperty({ type: String, nullable: true }) task!: string | null;
+}
+
 export class ReturnSummary {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   @ApiProperty(CASE_NUMBER) caseNumber!: string;
@@ -87,6 +95,15 @@ export class ReturnSummary {
   @ApiProperty({ type: TravelWindowView, nullable: true }) travelWindow!: TravelWindowView | null;
   @ApiProperty({ type: ProgressView }) progress!: ProgressView;
   @ApiProperty({ enum: OVERALL_LEVELS, nullable: true }) level!: OverallLevel | null;
+  /** `level`, or null while only unknown facts and missing evidence block the return. */
+  @ApiProperty({ enum: OVERALL_LEVELS, nullable: true }) knownLevel!: OverallLevel | null;
+  @ApiProperty({ type: String, nullable: true, example: 'forced' }) returnBasis!: string | null;
+  /** The person or somebody accompanying is stated to be a child. */
+  @ApiProperty() hasChild!: boolean;
+  /** Only with `names=true`. */
+  @ApiProperty({ type: String, nullable: true }) name!: string | null;
+  /** Only for the case's own authority. */
+  @ApiProperty({ type: ListStepView, nullable: true }) nextStep!: ListStepView | null;
   @ApiProperty({ type: String, nullable: true }) responsibleOfficer!: string | null;
   @ApiProperty({ type: String, nullable: true }) team!: string | null;
   /**

@@ -28,7 +28,7 @@ export class WorklistExportService {
         throw new FieldProblems([
           { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MOST_CASES)} cases: narrow the filter` },
         ]);
-      const page = await this.lists.list(caller, { ...filter, limit: PAGE, ...(cursor === undefined ? {} : { cursor }) });
+      const page = await this.lists.list(caller, { ...filter, language, limit: PAGE, ...(cursor === undefined ? {} : { cursor }) });
       cases.push(...page.items);
       cursor = page.next;
     }

@@ -10,6 +10,8 @@ export class ReturnFilterDto extends PickType(ListQuery, [
   'state',
   'awaitsSecondSignature',
   'country',
+  'returnBasis',
+  'hasChild',
   'responsible',
   'team',
   'travelFrom',
@@ -42,7 +44,15 @@ export class SavedFiltersView {
 }
 
 /** What the counted returns are narrowed to, as a list of them is. */
-export class CountsQuery extends PickType(ListQuery, ['country', 'responsible', 'team', 'travelFrom', 'travelUntil'] as const) {}
+export class CountsQuery extends PickType(ListQuery, [
+  'country',
+  'returnBasis',
+  'hasChild',
+  'responsible',
+  'team',
+  'travelFrom',
+  'travelUntil',
+] as const) {}
 
 export class StateCountView {
   @ApiProperty({ enum: RETURN_STATES, enumName: 'ReturnState' }) state!: ReturnState;

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional, IntersectionType } from '@nestjs/swagger';
-import { EVIDENCE_BASES, EVIDENCE_KIND_CODES, EVIDENCE_OUTCOMES, ISSUER_ROLES, PURPOSES, RETURN_STATES } from '@safeguard/contracts';
+import { EVIDENCE_BASES, EVIDENCE_KIND_CODES, EVIDENCE_OUTCOMES, FACTS, ISSUER_ROLES, PURPOSES, RETURN_STATES } from '@safeguard/contracts';
 import type { Purpose, ReturnState } from '@safeguard/contracts';
 import { IsCountryCode, IsDay } from '@safeguard/contracts';
 import { TrueOrFalse } from '@safeguard/platform';
@@ -7,6 +7,8 @@ import { Transform, Type } from 'class-transformer';
 import { ArrayMaxSize, IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Matches, Max, Min, ValidateIf } from 'class-validator';
 
 const COLUMNS = ['state', 'destination', 'travel', 'level', 'since', 'deadline'] as const;
+const RETURN_BASES = FACTS.returnBasis.values;
+const LIST_LANGUAGES = ['en', 'fr', 'es', 'ru', 'uk', 'ro', 'sq', 'tr', 'ar'] as const;
 const LIST_ORDERS = ['newest', 'due', ...COLUMNS, ...COLUMNS.map((column) => `-${column}` as const)] as const;
 
 export class ListQuery {
@@ -24,7 +26,19 @@ export class ListQuery {
   @IsCountryCode()
   country?: string;
 
-  /** User id of the responsible officer or deputy; `me` for the caller. */
+  @ApiPropertyOptional({ enum: RETURN_BASES })
+  @IsOptional()
+  @IsIn(RETURN_BASES)
+  returnBasis?: (typeof RETURN_BASES)[number];
+
+  /** Whether the person or somebody accompanying is stated to be a child. */
+  @ApiPropertyOptional()
+  @IsOptional()
+  @TrueOrFalse()
+  @IsBoolean()
+  hasChild?: boolean;
+
+  /** User id of the responsible officer or deputy; `me` for the caller; `nobody` where it is a program or an officer who is away. */
   @ApiPropertyOptional()
   @IsOptional()
   @IsString()
@@ -83,12 +97,25 @@ export class ListQuery {
     description:
       "`due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then " +
       'others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending ' +
-      'with `-`: `state` in the order of the process, `destination` by country code, `travel` by its first day, `deadline` by ' +
-      '`dueOn`. Returns without a value come last.',
+      'with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its ' +
+      'first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last.',
   })
   @IsOptional()
   @IsIn(LIST_ORDERS)
   order?: (typeof LIST_ORDERS)[number];
+
+  /** Sorts destinations by their names in this language. */
+  @ApiPropertyOptional({ enum: LIST_LANGUAGES })
+  @IsOptional()
+  @IsIn(LIST_LANGUAGES)
+  language?: (typeof LIST_LANGUAGES)[number];
+
+  /** Adds names for the authority's own officers, and logs an access to each person. Monitors get none. */
+  @ApiPropertyOptional()
+  @IsOptional()
+  @TrueOrFalse()
+  @IsBoolean()
+  names?: boolean;
 
   @ApiPropertyOptional({ minimum: 1, maximum: 100, default: 50 })
   @IsOptional()

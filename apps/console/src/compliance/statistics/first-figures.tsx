@@ -1,0 +1,34 @@
+import { Anchor, Paper, Stack, Text, Title } from '@mantine/core';
+import { use } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { Reports } from '../../shared/app/reports.js';
+import { useFormat } from '../../shared/ui/format.js';
+
+/** Reports that need no finished quarter. */
+const CURRENT = ['/dashboard', '/self-assessment'];
+
+function firstDayOfNextQuarter(now: Date): string {
+  const month = now.getUTCMonth();
+  return new Date(Date.UTC(now.getUTCFullYear(), month - (month % 3) + 3)).toISOString();
+}
+
+/** Before any quarter has been counted: when figures will come, what they will cover, and where to find today's. */
+export function FirstFigures({ covers }: { readonly covers: string }) {
+  const { t } = useTranslation('statistics');
+  const format = useFormat();
+  const current = use(Reports).find(({ path }) => CURRENT.includes(path));
+  return (
+    <Paper withBorder bg="var(--shade)" p="lg" maw={720}>
+      <Stack gap="xs" align="flex-start">
+        <Title order={2}>{t('first.title', { day: format.dayInWords(firstDayOfNextQuarter(new Date())) })}</Title>
+        <Text>{covers}</Text>
+        {current !== undefined && (
+          <Anchor component={Link} href={current.path}>
+            {t('first.current', { report: current.label })}
+          </Anchor>
+        )}
+      </Stack>
+    </Paper>
+  );
+}
