@@ -5,10 +5,10 @@ import type { components } from '../../shared/api/schema.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { useOrganisations } from '../../shared/ui/organisations.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 type Invitation = components['schemas']['NewInvitationDto'];
 const COLLEAGUES = ['partner-caseworker', 'partner-coordinator'] as const satisfies readonly Invitation['roles'][number][];
@@ -53,11 +53,11 @@ export function InviteForm({ isForColleagues, staff }: Props) {
   });
   return (
     <Paper withBorder p="md">
-      <form
+      <CheckedForm
+        error={invite.error}
         aria-label={t('invite')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
+        onSubmit={() => {
+          send().catch(() => undefined); // shown in the summary
         }}
       >
         <Stack maw={560}>
@@ -79,7 +79,6 @@ export function InviteForm({ isForColleagues, staff }: Props) {
           <TextInput {...field('name')} maxLength={100} autoComplete="off" />
           <TextInput {...field('email')} type="email" required maxLength={254} autoComplete="off" />
           <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
-          {invite.error !== null && <ProblemNotice error={invite.error} isWrite />}
           <Button type="submit" w="fit-content" loading={invite.isPending}>
             {t('invite')}
           </Button>
@@ -89,7 +88,7 @@ export function InviteForm({ isForColleagues, staff }: Props) {
             </Alert>
           )}
         </Stack>
-      </form>
+      </CheckedForm>
     </Paper>
   );
 }

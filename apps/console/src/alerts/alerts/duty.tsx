@@ -5,6 +5,8 @@ import type { components } from '../../shared/api/schema.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
@@ -97,6 +99,7 @@ function AddContact({ duties, contactsOf }: AddProps) {
   const field = (key: keyof typeof initial) => ({
     label: t(`duty.${key}`),
     value: typed[key],
+    error: fieldError(name.error, key === 'role' ? '#/role' : `#/contacts/${String(contactsOf(typed.role as Duty).length)}/${key}`),
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [key]: currentTarget.value }),
   });
   const send = async (): Promise<void> => {
@@ -113,11 +116,11 @@ function AddContact({ duties, contactsOf }: AddProps) {
   };
   return (
     <Paper withBorder p="md">
-      <form
+      <CheckedForm
+        error={name.error}
         aria-label={t('duty.add')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
+        onSubmit={() => {
+          send().catch(() => undefined); // shown in the summary
         }}
       >
         <Stack maw={480}>
@@ -132,12 +135,11 @@ function AddContact({ duties, contactsOf }: AddProps) {
             autoComplete="off"
           />
           <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
-          {name.error !== null && <ProblemNotice error={name.error} isWrite />}
           <Button type="submit" w="fit-content" loading={name.isPending}>
             {t('duty.add')}
           </Button>
         </Stack>
-      </form>
+      </CheckedForm>
     </Paper>
   );
 }

@@ -1,17 +1,17 @@
-import { Anchor, Button, Group, List, NativeSelect, Stack, Switch, Text, TextInput, Title } from '@mantine/core';
+import { Anchor, Button, Group, List, Switch, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
-import type { components } from '../../shared/api/schema.js';
+import { ApiForm } from '../../shared/form/api-form.js';
+import { optionsOf } from '../../shared/form/fields.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useKept } from '../../shared/ui/form-state.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Calendar } from './calendar.js';
 import { chooseSound, hasSound, ring } from './sound.js';
-
-type Wanted = components['schemas']['SubscriptionDto'];
 
 const SEVERITIES = ['info', 'warning', 'high', 'critical'] as const;
 const DIGESTS = ['immediate', 'hourly', 'daily'] as const;
@@ -36,20 +36,8 @@ function Sound() {
 
 function ByMail() {
   const { t } = useTranslation('alerts');
-  const [typed, setTyped] = useState({ address: '', minSeverity: 'high', digest: 'immediate' });
   const found = api.useQuery('get', '/api/subscriptions');
-  const add = api.useMutation('post', '/api/subscriptions');
   const remove = api.useMutation('delete', '/api/subscriptions/{id}');
-  const field = (name: keyof typeof typed) => ({
-    label: t(`mail.${name}`),
-    value: typed[name],
-    error: fieldError(add.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => setTyped({ ...typed, [name]: currentTarget.value }),
-  });
-  const send = async (): Promise<void> => {
-    await add.mutateAsync({ body: { ...typed, channel: 'email' } as Wanted });
-    setTyped({ ...typed, address: '' });
-  };
   return (
     <section aria-labelledby="mail">
       <Title order={2} id="mail" mb="xs">
@@ -77,23 +65,29 @@ function ByMail() {
           </List>
         )}
       </Loaded>
-      <form
-        aria-labelledby="mail"
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
-        }}
-      >
-        <Stack maw={480}>
-          <TextInput {...field('address')} type="email" required maxLength={254} autoComplete="email" />
-          <NativeSelect {...field('minSeverity')} data={SEVERITIES.map((value) => ({ value, label: t(`severity.${value}`) }))} />
-          <NativeSelect {...field('digest')} data={DIGESTS.map((value) => ({ value, label: t(`digest.${value}`) }))} />
-          {add.error !== null && <ProblemNotice error={add.error} isWrite />}
-          <Button type="submit" w="fit-content" loading={add.isPending}>
-            {t('mail.add')}
-          </Button>
-        </Stack>
-      </form>
+      <ApiForm
+        method="post"
+        path="/api/subscriptions"
+        fixed={{ channel: 'email' }}
+        submit={t('mail.add')}
+        fields={[
+          { name: 'address', kind: 'email', label: t('mail.address'), max: 254 },
+          {
+            name: 'minSeverity',
+            kind: 'select',
+            label: t('mail.minSeverity'),
+            initial: 'high',
+            options: optionsOf(SEVERITIES, (value) => t(`severity.${value}`)),
+          },
+          {
+            name: 'digest',
+            kind: 'select',
+            label: t('mail.digest'),
+            initial: 'immediate',
+            options: optionsOf(DIGESTS, (value) => t(`digest.${value}`)),
+          },
+        ]}
+      />
     </section>
   );
 }
@@ -101,11 +95,10 @@ function ByMail() {
 /** Nobody is written to at night unless it cannot wait. */
 function QuietHours() {
   const { t } = useTranslation('alerts');
-  const [typed, setTyped] = useState<{ readonly from: string; readonly to: string }>();
   const found = api.useQuery('get', '/api/subscriptions/settings');
   const change = api.useMutation('patch', '/api/subscriptions/settings');
   const { error } = change;
-  const { from, to } = typed ?? found.data?.quietHours ?? { from: '', to: '' };
+  const [{ from, to }, setTyped, forget] = useKept('quiet hours', found.data?.quietHours ?? { from: '', to: '' });
   return (
     <section aria-labelledby="quiet">
       <Title order={2} id="quiet" mb="xs">
@@ -114,11 +107,11 @@ function QuietHours() {
       <Text mb="xs">{t('quiet.explained')}</Text>
       <Loaded query={found}>
         {() => (
-          <form
-            onSubmit={(event) => {
-              event.preventDefault();
+          <CheckedForm
+            error={error}
+            onSubmit={() => {
               const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-              change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } });
+              change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } }, { onSuccess: forget });
             }}
           >
             <Group align="flex-end">
@@ -126,12 +119,14 @@ function QuietHours() {
                 type="time"
                 label={t('quiet.from')}
                 value={from}
+                error={fieldError(error, '#/quietHours/from')}
                 onChange={({ currentTarget }) => setTyped({ from: currentTarget.value, to })}
               />
               <TextInput
                 type="time"
                 label={t('quiet.to')}
                 value={to}
+                error={fieldError(error, '#/quietHours/to')}
                 onChange={({ currentTarget }) => setTyped({ from, to: currentTarget.value })}
               />
               <Button type="submit" variant="default" loading={change.isPending}>
@@ -143,8 +138,7 @@ function QuietHours() {
                 {t('saved')}
               </Text>
             )}
-            {error !== null && <ProblemNotice error={error} isWrite />}
-          </form>
+          </CheckedForm>
         )}
       </Loaded>
     </section>

@@ -3,11 +3,12 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
 import { useAddFirst } from '../../shared/ui/add-first.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { fieldsOver, listOver } from '../../shared/ui/merge-edits.js';
 
 type Calendar = components['schemas']['CalendarDto'];
@@ -84,16 +85,17 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
   const { timeZone, weekend, holidays } = typed;
   const dayName = new Intl.DateTimeFormat(i18n.language, { weekday: 'long', timeZone: 'UTC' });
   return (
-    <form
+    <CheckedForm
+      error={arrange.error}
       aria-labelledby="work"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         arrange.mutate({ body: { ...typed, replaces: arranged.holidays } });
       }}
     >
       <Stack maw={560}>
         <Checkbox.Group
           label={t('work.weekend')}
+          error={fieldError(arrange.error, '#/weekend')}
           value={weekend.map(String)}
           onChange={(days) => type({ ...typed, weekend: days.map(Number) })}
         >
@@ -106,11 +108,11 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
         <Holidays days={holidays} say={(days) => type({ ...typed, holidays: days })} />
         <NativeSelect
           label={t('work.timeZone')}
+          error={fieldError(arrange.error, '#/timeZone')}
           value={timeZone}
           data={[...new Set([timeZone, ...Intl.supportedValuesOf('timeZone')])]}
           onChange={({ currentTarget }) => type({ ...typed, timeZone: currentTarget.value })}
         />
-        {arrange.error !== null && <ProblemNotice error={arrange.error} isWrite />}
         <Group>
           <Button type="submit" loading={arrange.isPending}>
             {t('save')}
@@ -118,7 +120,7 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
           {arrange.isSuccess && <Text role="status">{t('saved')}</Text>}
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

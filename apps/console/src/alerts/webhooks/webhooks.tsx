@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
@@ -107,11 +108,11 @@ export function Screen() {
           </>
         )}
       </Loaded>
-      <form
+      <CheckedForm
+        error={add.error}
         aria-label={t('add')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
+        onSubmit={() => {
+          send().catch(() => undefined); // shown in the summary
         }}
       >
         <Stack maw={560}>
@@ -127,12 +128,11 @@ export function Screen() {
             error={fieldError(add.error, '#/url')}
             onChange={({ currentTarget }) => type(currentTarget.value)}
           />
-          {add.error !== null && <ProblemNotice error={add.error} isWrite />}
           <Button type="submit" w="fit-content" loading={add.isPending}>
             {t('add')}
           </Button>
         </Stack>
-      </form>
+      </CheckedForm>
     </Page>
   );
 }

@@ -4,9 +4,9 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
 
 type Invitation = components['schemas']['NewInvitationDto'];
@@ -42,11 +42,11 @@ export function GrantAccessForm({ to, onDone }: Props) {
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
   });
   return (
-    <form
+    <CheckedForm
+      error={invite.error}
       aria-label={t('let-in')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack maw={560}>
@@ -55,7 +55,6 @@ export function GrantAccessForm({ to, onDone }: Props) {
         <TextInput {...field('organisation')} description={t('organisation.explained')} required maxLength={64} />
         <TextInput {...field('email')} description={t('email.explained')} type="email" required maxLength={254} autoComplete="off" />
         <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
-        {invite.error !== null && <ProblemNotice error={invite.error} isWrite />}
         <Group>
           <Button type="submit" loading={invite.isPending}>
             {t('send')}
@@ -65,6 +64,6 @@ export function GrantAccessForm({ to, onDone }: Props) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

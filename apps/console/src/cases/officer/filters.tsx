@@ -1,10 +1,11 @@
 import { Button, Checkbox, Group, NativeSelect, Paper, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { fieldError } from '../../shared/refusals/refusal.js';
+import { useKept } from '../../shared/ui/form-state.js';
 import { useCountries } from '../../shared/ui/countries.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { accountName } from '../history/account.js';
 import { filterOf, isAuthority, isSame, returnFilterOf } from './worklist-filter.js';
 import type { Filter } from './worklist-filter.js';
@@ -22,14 +23,14 @@ function Saved({ filter, change }: Props) {
   const saved = api.useQuery('get', '/api/returns/saved-filters');
   const save = api.useMutation('post', '/api/returns/saved-filters');
   const drop = api.useMutation('delete', '/api/returns/saved-filters/{savedFilterId}');
-  const [name, setName] = useState('');
+  const [name, setName, forget] = useKept('filter name', '');
   const items = saved.data?.items ?? [];
   const current = items.find((kept) => isSame(filterOf(kept.filter), filter));
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate({ body: { name, filter: returnFilterOf(filter) } }, { onSuccess: () => setName('') });
+    <CheckedForm
+      error={save.error ?? drop.error}
+      onSubmit={() => {
+        save.mutate({ body: { name, filter: returnFilterOf(filter) } }, { onSuccess: forget });
       }}
     >
       <Group align="flex-end">
@@ -51,6 +52,7 @@ function Saved({ filter, change }: Props) {
               required
               maxLength={60}
               value={name}
+              error={fieldError(save.error, '#/name')}
               onChange={({ currentTarget }) => setName(currentTarget.value)}
             />
             <Button type="submit" variant="default" loading={save.isPending}>
@@ -67,8 +69,7 @@ function Saved({ filter, change }: Props) {
           </Button>
         )}
       </Group>
-      {(save.error ?? drop.error) !== null && <ProblemNotice error={save.error ?? drop.error} isWrite />}
-    </form>
+    </CheckedForm>
   );
 }
 

@@ -120,8 +120,9 @@ export const Cells = memo(function Cells({ officer, ...cell }: Cell & { readonly
         )}
       </th>
       <td>
-        {destinationCountry !== null && format.country(destinationCountry)} {hasChild && <StatusBadge tone="waiting">{t('worklist.child')}</StatusBadge>}
-<div className="dimmed">{returnBasis !== null && t(`type.${returnBasis as 'forced'}`)}</div>
+        {destinationCountry !== null && format.country(destinationCountry)}{' '}
+        {hasChild && <StatusBadge tone="waiting">{t('worklist.child')}</StatusBadge>}
+        <div className="dimmed">{returnBasis !== null && t(`type.${returnBasis as 'forced'}`)}</div>
       </td>
       <td>
         {isBeingAssessed(row) ? (

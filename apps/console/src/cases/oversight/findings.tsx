@@ -16,8 +16,8 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { ChangedMeanwhile, useReadRevision } from '../case/read-revision.js';
 import { Disclosed, RecordedFacts } from '../case/recorded-facts.js';
 import { companionsOf, everybodyOf, factsOfPrincipal, OF_EACH, OWN_FACTS, useWho } from '../travellers/who-travels.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { factsOver } from '../../shared/ui/merge-edits.js';
 import { NobodyKnows } from './nobody-knows.js';
 
@@ -116,11 +116,11 @@ function FactsOfTheirs({
     onDone();
   };
   return (
-    <form
+    <CheckedForm
+      error={revise.error}
       aria-labelledby="findings"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save().catch(() => undefined); // shown below
+      onSubmit={() => {
+        save().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack>
@@ -149,12 +149,11 @@ function FactsOfTheirs({
         )}
         {authors.includes('person') && <Disclosed {...said} />}
         <SuspensionWarning planned={planned} />
-        {revise.error !== null && <ProblemNotice error={revise.error} isWrite />}
         <Button type="submit" w="fit-content" loading={revise.isPending}>
           {t('findings.save')}
         </Button>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Anchor, Button, Code, Group, List, NumberInput, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { Anchor, Button, Code, Group, List, Paper, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -6,10 +6,9 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { fieldError } from '../../shared/refusals/refusal.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { CallForm } from './call-form.js';
 
 type Month = components['schemas']['SampleMonthView'];
@@ -19,44 +18,18 @@ const USUAL_SIZE = 20;
 /** Numbers that nobody here could know before: with them the sample is drawn, once. */
 function DrawForm({ month }: { readonly month: string }) {
   const { t } = useTranslation('samples');
-  const [nonce, setNonce] = useState('');
-  const [size, setSize] = useState(USUAL_SIZE);
-  const draw = api.useMutation('post', '/api/document-samples/{month}/draw');
   return (
-    <form
-      aria-label={t('draw')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        draw.mutate({ params: { path: { month } }, body: { nonce, size } });
-      }}
-    >
-      <Stack maw={480}>
-        <TextInput
-          label={t('nonce')}
-          description={t('nonce.explained')}
-          required
-          minLength={8}
-          maxLength={200}
-          value={nonce}
-          error={fieldError(draw.error, '#/nonce')}
-          onChange={({ currentTarget }) => setNonce(currentTarget.value)}
-        />
-        <NumberInput
-          label={t('size')}
-          hideControls
-          min={1}
-          max={200}
-          allowDecimal={false}
-          value={size}
-          error={fieldError(draw.error, '#/size')}
-          onChange={(value) => setSize(Number(value))}
-        />
-        {draw.error !== null && <ProblemNotice error={draw.error} isWrite />}
-        <Button type="submit" w="fit-content" loading={draw.isPending}>
-          {t('draw')}
-        </Button>
-      </Stack>
-    </form>
+    <ApiForm
+      method="post"
+      path="/api/document-samples/{month}/draw"
+      params={{ month }}
+      title={t('draw')}
+      submit={t('draw')}
+      fields={[
+        { name: 'nonce', kind: 'line', label: t('nonce'), hint: t('nonce.explained'), min: 8, max: 200 },
+        { name: 'size', kind: 'count', label: t('size'), initial: String(USUAL_SIZE), min: 1, max: 200 },
+      ]}
+    />
   );
 }
 

@@ -1,7 +1,7 @@
 import { Button, Group, Stack } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
@@ -24,17 +24,16 @@ interface Props {
 export function EntryForm({ planned, suspends = 'will', label, action, isPending, error, send, cancel, children }: Props) {
   const { t } = useTranslation('travellers');
   return (
-    <form
+    <CheckedForm
+      error={error}
       aria-label={label}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack>
         {children}
         <SuspensionWarning planned={planned} certainty={suspends} />
-        {error !== null && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={isPending}>
             {action}
@@ -44,6 +43,6 @@ export function EntryForm({ planned, suspends = 'will', label, action, isPending
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

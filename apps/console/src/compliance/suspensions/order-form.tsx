@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 type Order = components['schemas']['SuspensionOrderDto'];
 export type Answer = components['schemas']['SuspensionAnswer'];
@@ -36,11 +36,11 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answ
   });
   const countries = useCountries();
   return (
-    <form
+    <CheckedForm
+      error={order.error}
       aria-label={t('order')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack maw={560}>
@@ -67,7 +67,6 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answ
         <NativeSelect {...field('source')} data={([own, 'court'] as const).map((value) => ({ value, label: t(`source.${value}`) }))} />
         <TextInput {...field('document')} description={t('document.explained')} maxLength={200} required={typed.source === 'court'} />
         <Textarea {...field('reasons')} autosize minRows={3} required minLength={20} maxLength={4_000} />
-        {order.error !== null && <ProblemNotice error={order.error} isWrite />}
         <Group>
           <Button type="submit" color="red" loading={order.isPending}>
             {t('order')}
@@ -77,6 +76,6 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answ
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -4,11 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { slugOf } from '../../shared/api/problem.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useAsRead } from '../../shared/ui/last-read.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { RegionSelect } from '../../shared/ui/region-select.js';
 import { RecordedNotes } from './recorded-notes.js';
@@ -68,11 +68,11 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
         </Alert>
       )}
       {isOpen ? (
-        <form
+        <CheckedForm
+          error={record.error}
           aria-labelledby="note"
-          onSubmit={(event) => {
-            event.preventDefault();
-            send().catch(() => undefined); // shown below
+          onSubmit={() => {
+            send().catch(() => undefined); // shown in the summary
           }}
         >
           <Stack maw={560}>
@@ -94,7 +94,6 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
             <TextInput {...field('dated')} type="date" required />
             <Textarea {...field('summary')} autosize minRows={3} required minLength={20} maxLength={4_000} />
             <TextInput {...field('source')} required minLength={3} maxLength={300} />
-            {record.error !== null && <ProblemNotice error={record.error} isWrite />}
             <Group>
               <Button type="submit" loading={record.isPending}>
                 {t('note.record')}
@@ -104,7 +103,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
               </Button>
             </Group>
           </Stack>
-        </form>
+        </CheckedForm>
       ) : (
         <Button variant="default" onClick={() => setOpen(true)}>
           {t('note.record')}

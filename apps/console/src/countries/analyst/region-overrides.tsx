@@ -4,11 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { RegionSelect } from '../../shared/ui/region-select.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { TextForm } from '../../shared/ui/text-form.js';
@@ -88,11 +88,11 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
   });
   return (
-    <form
+    <CheckedForm
+      error={enter.error}
       aria-labelledby="override"
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack maw={560}>
@@ -112,7 +112,6 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
         <TextInput {...field('from')} type="date" required />
         <TextInput {...field('until')} type="date" />
         {typed.effect === 'lower' && <TextInput {...field('noteId')} description={t('override.noteId-explained')} required />}
-        {enter.error !== null && <ProblemNotice error={enter.error} isWrite />}
         <Group>
           <Button type="submit" loading={enter.isPending}>
             {t('override.enter')}
@@ -122,7 +121,7 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

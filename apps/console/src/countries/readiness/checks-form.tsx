@@ -3,10 +3,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { checksOf, lacksTreaty, UNANSWERED } from './answers.js';
 import type { Answers } from './answers.js';
 import { CheckField } from './check-field.js';
@@ -36,11 +36,11 @@ export function ChecksForm({ destinations, onDone }: Props) {
     onDone(countries);
   };
   return (
-    <form
+    <CheckedForm
+      error={record.error}
       aria-label={t('record')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack maw={760}>
@@ -62,7 +62,6 @@ export function ChecksForm({ destinations, onDone }: Props) {
           />
         ))}
         {isSubmitted && isEmpty && <Alert color="red">{t('record.empty')}</Alert>}
-        {record.error !== null && <ProblemNotice error={record.error} isWrite />}
         <Group>
           <Button type="submit" loading={record.isPending}>
             {t('record')}
@@ -72,6 +71,6 @@ export function ChecksForm({ destinations, onDone }: Props) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

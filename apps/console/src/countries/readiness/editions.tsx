@@ -4,10 +4,10 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
 import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useIndicatorName } from '../world/indicator-name.js';
 import { StatusBadge, useExpiry } from './status.js';
 
@@ -32,10 +32,10 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
   };
   const { publisher, edition, referenceEnd } = of;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        confirm.mutateAsync({ body: { publisher, edition, referenceEnd, source: source.trim() } }).then(close, () => undefined); // shown below
+    <CheckedForm
+      error={confirm.error}
+      onSubmit={() => {
+        confirm.mutateAsync({ body: { publisher, edition, referenceEnd, source: source.trim() } }).then(close, () => undefined); // shown in the summary
       }}
     >
       <Stack gap="sm" maw={560} mt="xs">
@@ -51,7 +51,6 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
           error={fieldError(confirm.error, '#/source')}
           onChange={({ currentTarget }) => keep(currentTarget.value)}
         />
-        {confirm.error !== null && <ProblemNotice error={confirm.error} isWrite />}
         <Group>
           <Button type="submit" loading={confirm.isPending}>
             {t('edition.confirm')}
@@ -61,7 +60,7 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

@@ -44,7 +44,7 @@ export function problemWith(control: Control, t: TFunction, language: string): s
   if (validity.customError) return control.validationMessage;
   if (validity.badInput) return t(isDate ? 'form.date' : 'form.format');
   if (validity.valueMissing && (type === 'radio' || type === 'select-one')) return t('form.choose');
-  if (validity.valueMissing || (required && text === '' && type !== 'checkbox')) return t('form.missing');
+  if (validity.valueMissing || (required && text === '' && type !== 'checkbox' && type !== 'radio')) return t('form.missing');
   if (validity.typeMismatch && type === 'email') return t('form.email');
   if (validity.rangeUnderflow) return t(isDate ? 'form.earliest' : 'form.min', limit('min'));
   if (validity.rangeOverflow) return t(isDate ? 'form.latest' : 'form.max', limit('max'));

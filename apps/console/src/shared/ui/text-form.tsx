@@ -1,10 +1,9 @@
 import { Button, Group, Stack, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { useTranslation } from 'react-i18next';
+import { CheckedForm } from '../form/checked-form.js';
 import { fieldError } from '../refusals/refusal.js';
 import { useKept } from './form-state.js';
-import { ProblemNotice } from './problem-notice.js';
 
 interface Props {
   /** Names what is typed, so that it is found again: the act and its case. */
@@ -23,14 +22,10 @@ interface Props {
 
 /** Many acts ask for nothing but words: why, on what grounds. They stay until the server has them. */
 export function TextForm({ name, label, description, action, pointer = '#/reasons', minLength = 20, send, onDone, children }: Props) {
-  const { t } = useTranslation();
   const [text, keep, forget] = useKept(name, '');
   const [error, setError] = useState<unknown>();
   const [isSending, setSending] = useState(false);
-  const [isTooShort, setTooShort] = useState(false);
   const submit = async (): Promise<void> => {
-    setTooShort(text.trim().length < minLength);
-    if (text.trim().length < minLength) return;
     setSending(true);
     setError(undefined);
     try {
@@ -44,9 +39,9 @@ export function TextForm({ name, label, description, action, pointer = '#/reason
     }
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
+    <CheckedForm
+      error={error}
+      onSubmit={() => {
         void submit();
       }}
     >
@@ -56,20 +51,20 @@ export function TextForm({ name, label, description, action, pointer = '#/reason
           description={description}
           autosize
           minRows={3}
+          minLength={minLength}
           maxLength={4_000}
           required
           value={text}
-          error={isTooShort ? t('form.too-short', { count: minLength }) : fieldError(error, pointer)}
+          error={fieldError(error, pointer)}
           onChange={(event) => keep(event.currentTarget.value)}
         />
         {children}
-        {error !== undefined && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={isSending}>
             {action}
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

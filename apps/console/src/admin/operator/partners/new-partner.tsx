@@ -2,9 +2,9 @@ import { Button, Group, Paper, Stack, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../../../shared/api/client.js';
+import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useKept } from '../../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { NO_PLACE, PlaceFields } from './place-fields.js';
 
 const EMPTY = { name: '', organisation: '', place: NO_PLACE };
@@ -30,18 +30,17 @@ export function NewPartner({ onCancel }: { readonly onCancel: () => void }) {
   });
   return (
     <Paper withBorder p="md">
-      <form
+      <CheckedForm
+        error={create.error}
         aria-label={t('partner.add')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
+        onSubmit={() => {
+          send().catch(() => undefined); // shown in the summary
         }}
       >
         <Stack maw={480}>
           <TextInput {...field('name')} maxLength={160} />
           <TextInput {...field('organisation')} description={t('partner.organisation-explained')} maxLength={64} />
           <PlaceFields place={typed.place} say={(place) => keep({ ...typed, place })} error={create.error} />
-          {create.error !== null && <ProblemNotice error={create.error} isWrite />}
           <Group>
             <Button type="submit" loading={create.isPending}>
               {t('partner.add')}
@@ -51,7 +50,7 @@ export function NewPartner({ onCancel }: { readonly onCancel: () => void }) {
             </Button>
           </Group>
         </Stack>
-      </form>
+      </CheckedForm>
     </Paper>
   );
 }

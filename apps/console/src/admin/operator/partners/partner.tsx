@@ -7,11 +7,11 @@ import { ConflictsOnRecord } from '../../../partners/directory/conflicts.js';
 import { Offer } from '../../../partners/offer/offer.js';
 import { SpokenLanguages } from '../../../partners/offer/spoken-languages.js';
 import { Suitability } from '../../../partners/offer/suitability.js';
+import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useKept } from '../../../shared/ui/form-state.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
-import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { Places } from './places.js';
 import { Proposed } from './proposed.js';
 
@@ -62,11 +62,11 @@ function Vetting({ partner }: { readonly partner: Partner }) {
   // The word alone would agree to what another operator wants changed.
   const savesOnly = status === 'vetted' || partner.proposed !== null;
   return (
-    <form
+    <CheckedForm
+      error={change.error}
       aria-labelledby="vetting"
-      onSubmit={(event) => {
-        event.preventDefault();
-        send({ ...days, ...number, ...(savesOnly ? {} : { status: 'vetted' }) }).catch(() => undefined); // shown below
+      onSubmit={() => {
+        send({ ...days, ...number, ...(savesOnly ? {} : { status: 'vetted' }) }).catch(() => undefined); // shown in the summary
       }}
     >
       <Title order={2} id="vetting" mb="xs">
@@ -91,7 +91,6 @@ function Vetting({ partner }: { readonly partner: Partner }) {
           />
         ))}
         {partner.vettedOnce && <Alert color="yellow">{t('vetting.once')}</Alert>}
-        {change.error !== null && <ProblemNotice error={change.error} isWrite />}
         <Group>
           <Button type="submit" loading={change.isPending}>
             {t(savesOnly ? 'vetting.save' : 'vetting.vet')}
@@ -103,7 +102,7 @@ function Vetting({ partner }: { readonly partner: Partner }) {
           )}
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 

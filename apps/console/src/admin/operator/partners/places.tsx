@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
+import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { comma, useFormat } from '../../../shared/ui/format.js';
 import { useKept } from '../../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
 import { NO_PLACE, PlaceFields } from './place-fields.js';
 import type { Place } from './place-fields.js';
@@ -37,16 +37,15 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
     close();
   };
   return (
-    <form
+    <CheckedForm
+      error={change.error}
       aria-label={placeId === '' ? action : `${action}: ${known.label}`}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
+      onSubmit={() => {
+        send().catch(() => undefined); // shown in the summary
       }}
     >
       <Stack maw={480}>
         <PlaceFields place={place} say={(typed) => keep({ place: typed, over })} error={change.error} />
-        {change.error !== null && <ProblemNotice error={change.error} isWrite />}
         {change.error !== null && read !== version && <Text>{t('directory:place-outdated')}</Text>}
         <Group>
           <Button type="submit" loading={change.isPending}>
@@ -57,7 +56,7 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
