@@ -12,7 +12,7 @@ import type { Summary } from './worklist-row.js';
 const COLUMNS = [
   { name: 'case', width: 9.25 },
   { name: 'destination', width: 8.75, orders: ['destination', '-destination'] },
-  { name: 'state', width: 10.5, orders: ['state', '-state'] },
+  { name: 'state', width: 12.25, orders: ['state', '-state'] },
   { name: 'turn' },
   { name: 'level', width: 4.5, orders: ['level', '-level'] },
   { name: 'travel', width: 4.5, orders: ['travel', '-travel'] },
