@@ -127,7 +127,7 @@ export function operatorJourneys(scene: () => Scene): void {
   test('an operator invites a coordinator and revokes the invitation', async () => {
     const page = await consoles.at('otto.operator');
     await page.keyboard.press('Control+K');
-    await page.getByLabel('Search pages').fill('Peop');
+    await page.getByLabel('Search pages').fill('coll');
     expect(await barriers(page)).toEqual([]);
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { level: 1, name: 'Colleagues' }).waitFor();
