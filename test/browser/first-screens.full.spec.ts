@@ -82,7 +82,9 @@ test('an officer filters for forced returns, shows names, and finds the list unc
 
   await page.getByRole('link', { name: items[0].caseNumber }).click();
   await page.getByRole('heading', { level: 1, name: items[0].caseNumber }).waitFor();
-  // HEADER
+  await page.getByText(items[0].name, { exact: true }).waitFor();
+  expect(await page.title()).not.toContain(items[0].name);
+  await checkStep(page, 'case-header');
   await page.goBack();
   await isFiltered();
 

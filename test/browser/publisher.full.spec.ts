@@ -46,7 +46,7 @@ test('an analyst adds a publisher from a workbook; a second one sees the impact 
   const typed = {
     ...{ Publisher: 'Invented Institute', 'Name of the indicator': 'Access to courts', Licence: 'CC BY 4.0' },
     ...{ 'Web address': 'https://institute.example', Edition: 'first', 'End of the period': dayFrom(mesh, -30) },
-    ...{ Lowest: '0', Highest: '100', 'Moderate risk below': '60', 'High risk below': '40', 'Extreme risk below': '20' },
+    ...{ Lowest: '0', Highest: '100', 'Elevated risk below': '60', 'High risk below': '40', 'Critical risk below': '20' },
   };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(new RegExp(`^${label}( |$)`)).fill(text);
   await findsNothing(page, 'the completed form', 'light');
@@ -55,7 +55,7 @@ test('an analyst adds a publisher from a workbook; a second one sees the impact 
 
   const second = await consoles.signIn('anton.analyst', new URL(page.url()).pathname, { width: 360 });
   await second.getByText(/Approvals that would be suspended≤\s5/).waitFor();
-  expect(await second.getByRole('row', { name: /^Albania/ }).innerText()).toMatch(/12.*→.*Extreme risk/s);
+  expect(await second.getByRole('row', { name: /^Albania/ }).innerText()).toMatch(/12.*→.*Critical risk/s);
   await findsNothing(second, 'the proposal', 'on a phone');
   await second.getByRole('button', { name: 'Confirm this publisher' }).click();
   await second.getByText('In use').waitFor();

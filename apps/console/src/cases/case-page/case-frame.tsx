@@ -9,6 +9,7 @@ import { BarNotice } from '../case/bar-notice.js';
 import { tabPath } from '../case/case-tabs.js';
 import type { Tab } from '../case/case-tabs.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { PersonName } from '../officer/person-name.js';
 import { useSectionInAddress } from './section-in-address.js';
 import './case-page.css';
 
@@ -27,7 +28,11 @@ export const useCase = (caseRef: string) =>
 export function CaseFrame({ caseRef, children }: { readonly caseRef: string; readonly children: ReactNode }) {
   const { t } = useTranslation('officer');
   useSectionInAddress();
-  return <Page title={t('case.title', { reference: caseNumberOf(caseRef) })}>{children}</Page>;
+  return (
+    <Page title={t('case.title', { reference: caseNumberOf(caseRef) })} subject={<PersonName caseRef={caseRef} />}>
+      {children}
+    </Page>
+  );
 }
 
 interface TabsProps {

@@ -22569,7 +22569,7 @@ export interface components {
              * @description `wait`: see `turnOf`
              * @enum {string}
              */
-            action: "register" | "refuse" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "refer" | "wait" | "none";
+            action: "register" | "refuse" | "legal-bar" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "refer" | "wait" | "none";
             task: string | null;
         };
         ListedReferralView: {

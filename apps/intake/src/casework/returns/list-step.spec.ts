@@ -9,6 +9,7 @@ const WAITING = { state: 'awaiting-support', turnOf: 'partner-coordinator', turn
 test.each([
   ['an unanswered bar leads to the first task that can be started', {}, 'unanswered', LEFT, 'task health'],
   ['an adverse bar comes before every task', {}, 'adverse', LEFT, 'refuse'],
+  ['a pending bar is named once no task is left', { hasStatedBar: true }, 'pending', [], 'legal-bar'],
   ['a stop comes before a bar', { turnAbout: 'halted' }, 'adverse', LEFT, 'stop'],
   ['a senior review is no task for an officer', {}, 'pending', [task('senior-review', 'not-started', 'senior-officer')], 'safeguards'],
   ['an open task comes before waiting for a partner', WAITING, 'unanswered', LEFT, 'task health'],

@@ -6,6 +6,7 @@ import type { TaskView } from '../tasks/task.dto.js';
 export const LIST_STEPS = [
   'register',
   'refuse',
+  'legal-bar',
   'task',
   'safeguards',
   'stop',
@@ -38,6 +39,8 @@ export interface StoredTurn {
   readonly turnOf: string;
   /** Null unless it is the turn of an officer or a senior officer. */
   readonly turnAbout: TurnAbout | null;
+  /** The ground of a legal bar is stated, such as an open appeal. */
+  readonly hasStatedBar: boolean;
   /** Set while a return is approved. */
   readonly travelStep: 'notify' | 'itinerary' | 'depart' | null;
 }
@@ -89,5 +92,6 @@ export function listStepOf(turn: StoredTurn, assessment: Assessment | undefined,
   if (isProhibited(turn, assessment?.review)) return step('refuse');
   const task = assessment?.tasks.find((each) => canStart(each, roles));
   if (task !== undefined && !turn.reasons.includes('G-08')) return { action: 'task', task: task.id };
+  if (turn.hasStatedBar) return step('legal-bar');
   return step(turnAbout === null ? 'wait' : 'safeguards');
 }

@@ -233,6 +233,7 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
             v.destination_country AS "destinationCountry",
             v.destination_region AS "destinationRegion", v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest",
             nullif(v.facts ->> 'returnBasis', 'unknown') AS "returnBasis", ${HAS_CHILD} AS "hasChild",
+            EXISTS (SELECT FROM unnest(p.attention) AS alert (key) WHERE alert.key LIKE 'AL-02#_%') AS "hasStatedBar",
             p.turn_about AS "turnAbout", ${'organisation' in filter.of ? TRAVEL_STEP : 'NULL'} AS "travelStep",
             ${LEVEL} AS level, ${KNOWN_LEVEL} AS "knownLevel", ${newsFor(reader)} AS news, ${order.position(rank)} AS position
        FROM (SELECT p.* FROM (${candidates(filter, { place, reader, roles, limit, rank })}) p ORDER BY ${order.by(rank)} LIMIT ${limit}) p
