@@ -197,6 +197,18 @@ export function person(r, tradition) {
   return { names: [name(r)], birthDate, ...passport(r) };
 }
 
+/** Between 10 and 17, mostly in their late teens. */
+export function child(r, tradition) {
+  const identity = person(r, tradition);
+  return { ...identity, birthDate: String(2010 + Math.min(r.below(8), r.below(8))) + identity.birthDate.slice(4) };
+}
+
+/** The same child as an authority records an adult: born on 1 January, 18 to 20 years ago, and without a document number. */
+export const asAdult = (r, tradition, { names: [name] }) => ({
+  names: [nameAgain(r, tradition, name)],
+  birthDate: `${String(2009 - r.below(3))}-01-01`,
+});
+
 /** Another person with the same family name and birth date. */
 export function twinOf(r, tradition, { names: [{ given, family }], birthDate }) {
   for (;;) {

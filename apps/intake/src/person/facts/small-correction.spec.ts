@@ -31,3 +31,13 @@ test('small corrections do not add up to another person', () => {
   expect(isSmallCorrection(second, third, TODAY)).toBe(true);
   expect(isSmallCorrection(second, third, TODAY, { names: onFile.names ?? [] })).toBe(false);
 });
+
+test.each([
+  ['the real birthday of that year', '1995-01-01', person('Natalia', '1995-11-23'), true],
+  ['a known child’s real birthday', '2012-01-01', person('Natalia', '2012-11-23'), true],
+  ['a birthday of another year', '1995-01-01', person('Natalia', '1996-11-23'), false],
+  ['a birthday that makes the person a child', '2009-01-01', person('Natalia', '2009-11-23'), false],
+  ['a birthday with another passport', '1995-01-01', person('Natalia', '1995-11-23', 'CD 654321'), false],
+])('1 January is replaced by %s', (_, placeholder, corrected, isSmall) => {
+  expect(isSmallCorrection(person('Natalia', placeholder), corrected, TODAY)).toBe(isSmall);
+});

@@ -13,10 +13,13 @@ const spelling = (names: Identity['names']): string => officialOf(names).flatMap
 
 const swapDayAndMonth = (date: string): string => date.replace(/-(\d\d)-(\d\d)$/, '-$2-$1');
 
+/** Offices record 1 January when the birthday is unknown. */
+const replacesPlaceholder = (before: string, after: string): boolean => after.length === 10 && before === `${after.slice(0, 4)}-01-01`;
+
 /** A birth date may also be made more precise, but not removed. */
 function isCloseDate(before: string | undefined, after: string | undefined): boolean {
   if (before === undefined || after === undefined) return before === undefined;
-  if (after.startsWith(before) || swapDayAndMonth(before) === after) return true;
+  if (after.startsWith(before) || replacesPlaceholder(before, after) || swapDayAndMonth(before) === after) return true;
   return before.length === after.length && distance(before, after) <= MOST_EDITS;
 }
 

@@ -28,7 +28,13 @@ export const MATCH_WEIGHTS = {
     sameYear: 3.5,
     otherBirthday: -1,
     otherYear: -6,
+    /** Different years are expected when an age is disputed. */
+    disputedYear: 0,
   },
+  /** How far apart the birth years of one person can be in an age dispute. */
+  mostDisputedYears: 5,
+  /** The least weight of a rare full name: one rare part and one other. */
+  rareName: 13,
   /** Victims often carry false passports, so another number says little. */
   number: { same: 25, differs: -1 },
 } as const;

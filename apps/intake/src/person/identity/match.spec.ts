@@ -11,8 +11,8 @@ function person(name: string, birthDate?: string, passport?: string) {
   };
 }
 type Person = ReturnType<typeof person>;
-const areCandidates = (one: Person, other: Person) =>
-  searchCompounds(one).some((x) =>
+const areCandidates = (one: Person, other: Person, mayBeChild = false) =>
+  searchCompounds(one, { mayBeChild }).some((x) =>
     searchCompounds(other).some((y) => x.text === y.text && (x.tentative || y.tentative || (x.identifying && y.identifying))),
   );
 const DAY = '1995-03-04';
@@ -56,6 +56,21 @@ test.each<[string, Person, Person]>([
   ['placeholders for a number', person('Joy/Okafor', DAY, '000000'), person('Lan/Pham', DAY, '000000')],
 ])('does not match %s', (_, one, other) => {
   expect(compareIdentities(one, other).strength).toBe('none');
+});
+
+test.each<[string, Person, Person, boolean, string]>([
+  ['a child registered as an adult', person('Efosa/Igbinade', '2009-06-05'), person('Efosa/Igbinade', '2008-01-01'), true, 'weak'],
+  ['a child with a common name, five years apart', person('Thi Lan/Nguyen', '2011'), person('Nguyễn Thị Lan', '2006-03-04'), true, 'weak'],
+  ['a child, six years apart', person('Efosa/Igbinade', '2011-03-04'), person('Efosa/Igbinade', '2005-03-04'), true, 'none'],
+  ['a child and a sibling', person('Taiwo/Igbinade', '2011-03-04'), person('Efosa/Igbinade', '2008-03-04'), true, 'none'],
+  ['a rare name, the year off by one', person('Efosa/Igbinade', DAY), person('Efosa/Igbinade', '1996-03-04'), false, 'weak'],
+  ['a rare name, the year off by two', person('Efosa/Igbinade', DAY), person('Efosa/Igbinade', '1997-03-04'), false, 'none'],
+  ['a rare name, another birthday too', person('Efosa/Igbinade', DAY), person('Efosa/Igbinade', '1996-03-05'), false, 'none'],
+  ['a rare name on two placeholders', person('Efosa/Igbinade', '1995-01-01'), person('Efosa/Igbinade', '1996-01-01'), false, 'none'],
+  ['a common name, the year off by one', person('Thi Lan/Nguyen', DAY), person('Thi Lan/Nguyen', '1996-03-04'), false, 'none'],
+])('different birth years: %s', (_, one, other, mayBeChild, strength) => {
+  expect([compareIdentities(one, other, { mayBeChild }).strength, compareIdentities(other, one, { mayBeChild }).strength]).toEqual([strength, strength]);
+  if (strength === 'weak') expect(areCandidates(one, other, mayBeChild)).toBe(true);
 });
 
 test('takes similar names in one family for possible twins', () => {

@@ -2,6 +2,7 @@ import type { Identity } from '../../vault/identity-vault/sealed-values.js';
 import { identifyingNumbers } from '../../vault/identity-vault/search-words.js';
 import { MATCH_WEIGHTS } from './match-weights.js';
 import { compareNames, isOneEditApart } from './name-comparison.js';
+import type { NameComparison } from './name-comparison.js';
 
 export const MATCH_FIELDS = ['name', 'birthDate', 'number'] as const;
 export const AGREEMENTS = ['same', 'similar', 'partly', 'different', 'missing'] as const;
@@ -29,6 +30,7 @@ interface Evidence {
 
 const MISSING: Evidence = { agreement: 'missing', weight: 0 };
 const { thresholds, birthDate: DATE, number: NUMBER } = MATCH_WEIGHTS;
+const DISPUTED_YEAR: Evidence = { agreement: 'different', weight: DATE.disputedYear };
 
 const isFirstOfJanuary = (date: string): boolean => date.endsWith('-01-01');
 const hasBirthday = (date: string): boolean => date.length === 10 && !isFirstOfJanuary(date);
@@ -41,6 +43,16 @@ function compareBirthDates(one: string | undefined, other: string | undefined): 
   if (one.slice(5) === `${other.slice(8)}-${other.slice(5, 7)}`) return { agreement: 'similar', weight: DATE.dayAndMonthSwapped };
   if (isOneEditApart(one, other)) return { agreement: 'similar', weight: DATE.oneDigitDiffers };
   return { agreement: 'partly', weight: DATE.otherBirthday };
+}
+
+const yearsApart = (one: string, other: string): number => Math.abs(Number(one.slice(0, 4)) - Number(other.slice(0, 4)));
+
+/** Whether one person plausibly has both birth years: a child registered as an adult, or a year that is off by one. */
+function isYearDisputed(name: NameComparison | undefined, one: string | undefined, other: string | undefined, mayBeChild: boolean): boolean {
+  if (name?.isSameFullName !== true || one === undefined || other === undefined) return false;
+  const years = yearsApart(one, other);
+  if (mayBeChild) return years > 0 && years <= MATCH_WEIGHTS.mostDisputedYears;
+  return years === 1 && name.weight >= MATCH_WEIGHTS.rareName && hasBirthday(one) && one.slice(4) === other.slice(4);
 }
 
 function compareNumbers(one: readonly string[], other: readonly string[]): Evidence {
@@ -58,10 +70,12 @@ function influenceOf(weight: number): FieldComparison['counts'] {
 /**
  * Weighs the evidence that two identities are one person. Pure, and independent of where the identities are stored.
  * `relatives`: they were registered as members of one family, where similar names and one birthday mean twins.
+ * `mayBeChild`: either is a child, or of doubtful age.
  */
-export function compareIdentities(one: Identity, other: Identity, { relatives = false } = {}): Match {
+export function compareIdentities(one: Identity, other: Identity, { relatives = false, mayBeChild = false } = {}): Match {
   const name = compareNames(one.names ?? [], other.names ?? []);
-  const birthDate = compareBirthDates(one.birthDate, other.birthDate);
+  const isDisputed = isYearDisputed(name, one.birthDate, other.birthDate, mayBeChild);
+  const birthDate = isDisputed ? DISPUTED_YEAR : compareBirthDates(one.birthDate, other.birthDate);
   const number = compareNumbers(identifyingNumbers(one), identifyingNumbers(other));
   const evidence = { name: name ?? MISSING, birthDate, number };
   const weight = evidence.name.weight + birthDate.weight + number.weight;
@@ -72,8 +86,8 @@ export function compareIdentities(one: Identity, other: Identity, { relatives = 
   // Relatives sometimes travel on one passport.
   const isNumberDecisive = sharesNumber && name?.suggestsRelative !== true;
   const isStrong = weight >= thresholds.strong && (isNumberDecisive || sharesYear) && !mayBeTwins;
-  // The same number, or the same full name without a different birth year, is never dismissed by its weight.
-  const isWeak = sharesNumber || (birthDate.agreement !== 'different' && (weight >= thresholds.weak || name?.isSameFullName === true));
+  // The same number, or the same full name with a birth year that fits, is never dismissed by its weight.
+  const isWeak = sharesNumber || isDisputed || (birthDate.agreement !== 'different' && (weight >= thresholds.weak || name?.isSameFullName === true));
   const fields = MATCH_FIELDS.map((field) => ({
     field,
     agreement: evidence[field].agreement,

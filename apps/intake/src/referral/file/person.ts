@@ -53,6 +53,9 @@ export function personOf(file: WithRecords): ReferredPerson {
 /** A person whose age is in doubt is treated as a child. */
 export const countsAsChild = (ageGroup: AgeGroup): boolean => ageGroup !== 'adult';
 
+/** At any time. A later finding of adulthood is one side of an age dispute, so matching still allows for another birth year. */
+export const isReferredAsChild = (file: WithRecords): boolean => timeline(file).some(({ facts }) => countsAsChild(facts.ageGroup));
+
 /** Since when the person has counted as a child without a break; null for an adult. */
 export function childSince(file: WithRecords): Date | null {
   const all = timeline(file);

@@ -10,7 +10,7 @@ import { ReferralAccess } from '../referral-access.entity.js';
 import { StoredRecord } from '../referral-record.entity.js';
 import { ReferralToken } from '../referral-token.entity.js';
 import { Referral } from '../referral.entity.js';
-import { countsAsChild, personOf } from './person.js';
+import { countsAsChild, isReferredAsChild, personOf } from './person.js';
 import { alertKeyOf, clearedAlert, raisedAlert } from './referral-alerts.js';
 import { recordsOf, withHistory } from './referral-file.js';
 import type { ReferralFile, ReferralRecord } from './referral-file.js';
@@ -82,7 +82,8 @@ export class ReferralStore {
   async index(tx: Tx, file: ReferralFile): Promise<void> {
     const { referralId } = file;
     const tokens = new Map<string, ReferralToken>();
-    for (const found of (await this.identitiesOf(file)).flatMap((identity) => this.vault.searchTokens(identity))) {
+    const age = { mayBeChild: isReferredAsChild(file) };
+    for (const found of (await this.identitiesOf(file)).flatMap((identity) => this.vault.searchTokens(identity, age))) {
       const token = String(found.token);
       const known = tokens.get(token);
       tokens.set(token, {
@@ -104,7 +105,8 @@ export class ReferralStore {
     const retracted = history.filter(({ recordId }) => retractedIds.includes(recordId));
     if (added.length > 0)
       await tx.getRepository(StoredRecord).insert(added.map((each) => ({ ...each, referralId, readers: [...each.readers] })));
-    if ([...added, ...retracted].some(isAboutIdentity)) await this.index(tx, file);
+    const isNewlyChild = isReferredAsChild(file) && !isReferredAsChild(before.file);
+    if (isNewlyChild || [...added, ...retracted].some(isAboutIdentity)) await this.index(tx, file);
     const state = await this.storeDerived(tx, { row: before.row, file }, now);
     for (const listener of this.listeners) await listener.changed?.(tx, { file, added, retracted, caller, now });
     return state;

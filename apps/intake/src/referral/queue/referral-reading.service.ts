@@ -10,6 +10,7 @@ import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-v
 import type { Identity } from '../../vault/identity-vault/sealed-values.js';
 import { AnswerLinks } from '../answer-link/answer-links.service.js';
 import { openLinks } from '../answer-link/open-links.js';
+import { isReferredAsChild } from '../file/person.js';
 import { closingOf } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
@@ -117,7 +118,8 @@ export class ReferralReader {
     const [own, identities] = [identitiesIn(file, open), await this.identities(others)];
     return others.flatMap((other) => {
       const { referralId } = other;
-      const strengths = own.flatMap((one) => (identities.get(referralId) ?? []).map((each) => compareIdentities(one, each).strength));
+      const age = { mayBeChild: [file, other].some(isReferredAsChild) };
+      const strengths = own.flatMap((one) => (identities.get(referralId) ?? []).map((each) => compareIdentities(one, each, age).strength));
       const strength = (['strong', 'weak'] as const).find((each) => strengths.includes(each));
       if (strength === undefined) return [];
       const { state } = identificationOf(other, now);

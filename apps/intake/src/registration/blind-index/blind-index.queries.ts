@@ -8,9 +8,11 @@ export interface SealedIdentity {
   readonly sealed: Buffer;
   /** Oldest first. */
   readonly formerTokens: readonly Buffer[];
+  readonly mayBeChild: boolean;
 }
 
-const SEALED = 'return_id AS "returnId", person_ref AS "personRef", sealed, former_tokens AS "formerTokens"';
+const SEALED = `return_id AS "returnId", person_ref AS "personRef", sealed, former_tokens AS "formerTokens",
+                may_be_child(person_ref) AS "mayBeChild"`;
 
 /** Everybody on the next `returns` returns, in their order; nobody while the index is there. */
 export function identitiesToIndex(tx: Tx, after: string | undefined, returns: number): Promise<SealedIdentity[]> {

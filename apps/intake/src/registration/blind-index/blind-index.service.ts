@@ -83,11 +83,11 @@ export class BlindIndexService implements OnModuleInit {
   }
 
   /** Each token once, as it was first written. What was encrypted before a key was lost is left out. */
-  private opened(keys: CaseVault, { personRef, sealed, formerTokens }: SealedIdentity): SearchToken[] {
+  private opened(keys: CaseVault, { personRef, sealed, formerTokens, mayBeChild }: SealedIdentity): SearchToken[] {
     const former = formerTokens
       .flatMap((each) => unlessLost(() => keys.open(`tokens:${personRef}`, each)) ?? [])
       .map(({ token, identifying, tentative, undated }) => ({ token, identifying, tentative: tentative ?? undated ?? false }));
-    const all = [...former, ...this.vault.searchTokens(keys.open(`person:${personRef}`, sealed))];
+    const all = [...former, ...this.vault.searchTokens(keys.open(`person:${personRef}`, sealed), { mayBeChild })];
     return [...new Map(all.reverse().map((each) => [each.token, each])).values()];
   }
 }

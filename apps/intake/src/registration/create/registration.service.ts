@@ -16,6 +16,7 @@ import {
   unknownOfficers,
 } from '../../case/officers/known-officer.service.js';
 import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { mayBeChild } from '../../person/identity/possible-child.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../../vault/identity-vault/identity-vault.service.js';
 import { MatchScoringService } from '../matching/match-scoring.service.js';
@@ -148,7 +149,7 @@ export class RegistrationService {
       ...{ input, persons, evidence, prepared, excludedPlaces, hints, change, newId },
       seal: sealed?.vault,
       newKey: draft === undefined && sealed !== undefined,
-      searchTokens: ({ input: { identity } }) => (identity === undefined ? [] : this.vault.searchTokens(identity)),
+      searchTokens: ({ personRef, input: { identity } }) => identity === undefined ? [] : this.vault.searchTokens(identity, { mayBeChild: mayBeChild(prepared, personRef) }),
       markIssuer: (issuer) => this.vault.keyedDigests('issuers')(issuer),
     });
     const record = { caseRef, revision: 1, recordedAt: at, authority: caller.organisation, prepared, excludedPlaces };

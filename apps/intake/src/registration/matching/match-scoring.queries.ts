@@ -12,6 +12,7 @@ export interface CandidateSide {
   readonly sealed: Buffer | null;
   readonly firstNames: Buffer | null;
   readonly formerNumbers: Buffer | null;
+  readonly mayBeChild: boolean;
 }
 
 export interface Score {
@@ -32,7 +33,7 @@ const STRENGTHS = ['none', 'weak', 'strong'] as const;
 export function unscoredMatches(tx: Tx, of: { returnIds: readonly string[] } | { most: number }): Promise<CandidateSide[]> {
   return tx.query<CandidateSide[]>(
     `SELECT match_id AS "matchId", relatives, person_ref AS "personRef", return_id AS "returnId", sealed,
-            first_names AS "firstNames", former_numbers AS "formerNumbers"
+            first_names AS "firstNames", former_numbers AS "formerNumbers", may_be_child AS "mayBeChild"
        FROM unscored_matches($1, $2)`,
     'most' in of ? [null, of.most] : [of.returnIds, null],
   );
@@ -46,4 +47,8 @@ export function recordScores(tx: Tx, scores: readonly Score[]): Promise<NoticedC
     comparison: match?.fields,
   }));
   return tx.query<NoticedCase[]>('SELECT case_ref AS "caseRef", organisation FROM record_match_scores($1)', [JSON.stringify(rows)]);
+}
+
+export async function compareAsChild(tx: Tx, returnId: string, personRef: string, tokens: readonly number[]): Promise<void> {
+  await tx.query('SELECT compare_as_child($1, $2, $3::bigint[])', [returnId, personRef, tokens]);
 }

@@ -11,7 +11,7 @@ import { compareIdentities } from '../../person/identity/match.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { Identity } from '../../vault/identity-vault/sealed-values.js';
-import { recordScores, unscoredMatches } from './match-scoring.queries.js';
+import { compareAsChild, recordScores, unscoredMatches } from './match-scoring.queries.js';
 import type { CandidateSide, NoticedCase, Score } from './match-scoring.queries.js';
 
 const MATCHES_AT_ONCE = 200;
@@ -68,6 +68,12 @@ export class MatchScoringService {
     await this.record(tx, scores);
   }
 
+  /** Widens the search for a traveller who is now a possible child. Call it once their revision is current, before `scoreEntered`. */
+  async findAgeDisputes(tx: Tx, returnId: string, personRef: string, identity: Identity): Promise<void> {
+    const tokens = this.vault.searchTokens(identity, { mayBeChild: true }).flatMap(({ token, tentative }) => (tentative ? [token] : []));
+    await compareAsChild(tx, returnId, personRef, tokens);
+  }
+
   /** Scores a portion of the candidates from simultaneous registrations, outages and upgrades. Returns how many. */
   scoreWaiting(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
@@ -95,7 +101,8 @@ export class MatchScoringService {
     return [...pairs].map(([matchId, pair]) => {
       const [one, other] = pair.map(({ personRef }) => identities.get(personRef));
       const relatives = pair.some((side) => side.relatives);
-      return { matchId, match: one && other ? compareIdentities(one, other, { relatives }) : null };
+      const mayBeChild = pair.some((side) => side.mayBeChild);
+      return { matchId, match: one && other ? compareIdentities(one, other, { relatives, mayBeChild }) : null };
     });
   }
 }

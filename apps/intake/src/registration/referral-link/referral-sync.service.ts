@@ -12,6 +12,8 @@ import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { paperFor } from '../../person/facts/risk-indicators.js';
+import { mayBeChild } from '../../person/identity/possible-child.js';
+import { isReferredAsChild } from '../../referral/file/person.js';
 import { closingOf } from '../../referral/file/referral-file.js';
 import type { ReferralFile } from '../../referral/file/referral-file.js';
 import { ReferralFiles } from '../../referral/file/referral-files.service.js';
@@ -145,7 +147,7 @@ export class ReferralSyncService implements OnModuleInit {
     if (added.length > 0 && added.every(({ kind }) => kind === 'match-answer')) return;
     const attachedTo = closingOf(file)?.facts.attachedTo;
     if (attachedTo !== undefined) return added.some(({ kind }) => kind === 'closing') ? this.attach(tx, file, attachedTo, now) : undefined;
-    const identity = [...added, ...retracted].some(({ kind }) => ['form', 'details', 'closing', 'reopening'].includes(kind));
+    const identity = [...added, ...retracted].some(({ kind }) => ['form', 'details', 'age', 'closing', 'reopening'].includes(kind));
     await markDue(tx, file.referralId, { identity, retraction: retracted.length > 0 });
     if (identity) await findReturnsOf(tx, file.referralId);
   }
@@ -170,7 +172,8 @@ export class ReferralSyncService implements OnModuleInit {
   private async score(tx: Tx, { match, file }: MatchOfFile, caseFile: CaseFile, now: Date): Promise<void> {
     // The file that a duplicate was attached to has its identity, and matches in its place.
     const identities = closingOf(file)?.facts.attachedTo === undefined ? await this.readableIdentities(file) : [];
-    const score = rescored(match, bestMatch(identities, travellerIdentity(caseFile, match.personRef)));
+    const age = { mayBeChild: isReferredAsChild(file) || mayBeChild(caseFile, match.personRef) };
+    const score = rescored(match, bestMatch(identities, travellerIdentity(caseFile, match.personRef), age));
     const opens = score.status === 'open' && match.status !== 'open';
     await tx.getRepository(ReferralMatch).update(match.matchId, { ...score, ...(opens && { foundAt: now, decidedAt: null }) });
     if (opens) await this.alertOpen(tx, file, match.matchId, now);

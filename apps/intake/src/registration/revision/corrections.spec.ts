@@ -151,3 +151,28 @@ describe('the order of first entry', () => {
     );
   });
 });
+
+describe('the real birthday in place of 1 January', () => {
+  const persons = (birthDate: string) => [
+    {
+      role: 'principal',
+      identity: { names: [{ full: 'Amal Placeholder' }], birthDate, numbers: [{ kind: 'passport', number: `N77${birthDate.slice(0, 4)}` }] },
+    },
+  ];
+
+  test('keeps the person and the evidence', async () => {
+    const { caseRef } = await registered(baseline({ persons: persons('1993-01-01') }));
+    const before = await viewOf(caseRef);
+    expect(await says(caseRef, { persons: persons('1993-11-23') })).toMatchObject({ revision: 2 });
+    const after = await viewOf(caseRef);
+    expect(counting(before)).not.toEqual([]);
+    expect([after.persons, counting(after)]).toEqual([before.persons, counting(before)]);
+  });
+
+  test('sets the evidence aside if the person turns out to be a child', async () => {
+    const year = Number(today().slice(0, 4)) - 18;
+    const { caseRef } = await registered(baseline({ persons: persons(`${year}-01-01`) }));
+    expect(await says(caseRef, { persons: persons(`${year}-12-31`) }, 'sara.senior')).toMatchObject({ revision: 2 });
+    expect(counting(await viewOf(caseRef))).toEqual([]);
+  });
+});

@@ -12,6 +12,7 @@ import { raised } from '../../case/act/alert-messages.js';
 import { keptRefusal } from '../../case/approval-rules/active-refusal.js';
 import { isAdditive } from '../../person/facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../../person/facts/same-person.js';
+import { mayBeChild } from '../../person/identity/possible-child.js';
 import { nameOf } from '../../person/facts/risk-indicators.js';
 import type { Statement } from '../../person/facts/risk-indicators.js';
 import { contactChanged, handoverOver, refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
@@ -217,7 +218,7 @@ export class RevisionRecordService {
     const { addedServices } = next;
     const message = { caseRef, revision, recordedAt: now, authority: standing.organisation, prepared, ...kept };
     const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
-    if (named.length > 0) await this.matching.scoreEntered(tx, [returnId], { isLocked: true });
+    await this.match(tx, returnId, next);
     await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
     const born = newcomers(opened.file, next).map(({ input }) => input.identity?.birthDate);
@@ -252,6 +253,14 @@ export class RevisionRecordService {
         ...(reasons === undefined ? {} : { reasons }),
       },
     );
+  }
+
+  private async match(tx: Tx, returnId: string, { before, after, persons, identified }: NextRevision): Promise<void> {
+    const named = identified.map(({ personRef }) => personRef);
+    const children = persons.filter(({ personRef }) => mayBeChild(after, personRef) && (named.includes(personRef) || !mayBeChild(before, personRef)));
+    for (const { personRef, input } of children)
+      if (input.identity !== undefined) await this.matching.findAgeDisputes(tx, returnId, personRef, input.identity);
+    if (named.length + children.length > 0) await this.matching.scoreEntered(tx, [returnId], { isLocked: true });
   }
 
   /** What a revision changes is sealed, or committed to, with the keys of its case; one of which nothing was sealed so far gets it now. */

@@ -344,9 +344,9 @@ export class IdentityVault implements OnModuleInit {
     return this.openRow(this.keyFor('orders'), `order:${place}`, Buffer.from(sealed, 'base64')) as string;
   }
 
-  searchTokens(identity: Identity): SearchToken[] {
+  searchTokens(identity: Identity, age: { readonly mayBeChild: boolean } = { mayBeChild: false }): SearchToken[] {
     const key = this.keyFor('search');
-    return searchCompounds(identity).map(({ text, ...compound }) => ({ token: searchToken(key, text), ...compound }));
+    return searchCompounds(identity, age).map(({ text, ...compound }) => ({ token: searchToken(key, text), ...compound }));
   }
 
   queryTokens(text: string): number[] {

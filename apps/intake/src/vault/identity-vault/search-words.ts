@@ -76,6 +76,7 @@ function broadKey(word: string): string {
   return consonants.length >= 2 ? consonants : spelling;
 }
 
+const isRare = (word: string): boolean => standardSpelling(word).frequency === 'rare';
 const isWidespread = (word: string): boolean => ['particle', 'veryCommon'].includes(standardSpelling(word).frequency);
 
 /** Pairs such as "Nguyen Thi" in a longer name. Comparing everybody who shares one would compare most of a country. */
@@ -110,8 +111,12 @@ function partCompounds(identity: Identity, readings: Words): Compound[] {
     .map((word) => compound(partText(word, day), isCrowded(word) ? undefined : 'tentative'));
 }
 
-/** The whole name with the birth year, so that the same full name and year always meet, however common the name is. */
-function wholeNameCompounds({ birthDate }: Identity, readings: Words): Compound[] {
+/**
+ * The whole name with the birth year, so that the same full name and year always meet, however common the name is. A rare name with the
+ * birthday finds a mistyped year. A possible child is compared with every bearer of the name: an age dispute changes the year.
+ */
+function wholeNameCompounds({ birthDate }: Identity, readings: Words, mayBeChild: boolean): Compound[] {
+  const birthday = birthDate?.length === 10 && !birthDate.endsWith('-01-01') ? [birthDate.slice(5)] : [];
   return readings
     .filter((words) => words.length > 0)
     .flatMap((words) => {
@@ -119,7 +124,7 @@ function wholeNameCompounds({ birthDate }: Identity, readings: Words): Compound[
       if (birthDate === undefined) return [compound(text, 'tentative')];
       // Such a name has no identifying pair.
       const kind = words.length > 2 && words.every(isWidespread) ? 'identifying' : 'tentative';
-      return [compound(`${text}:${birthDate.slice(0, 4)}`, kind), compound(text)];
+      return [compound(`${text}:${birthDate.slice(0, 4)}`, kind), compound(text, mayBeChild ? 'tentative' : undefined), ...(words.some(isRare) ? birthday : []).map((day) => compound(`${text}:${day}`, 'tentative'))];
     });
 }
 
@@ -130,7 +135,7 @@ const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
 export const identifyingNumbers = (identity: Identity): string[] => numbersOf(identity).filter(isIdentifying);
 
 /** `widespread`: the pairs that lead to no comparison. */
-function pairCompounds(identity: Identity, widespread: readonly string[]): Compound[] {
+function pairCompounds(identity: Identity, widespread: readonly string[], mayBeChild = false): Compound[] {
   const names = identity.names ?? [];
   const keys = [...new Set(names.flatMap(keysOf))];
   const single = keys.filter((key) => !key.includes(' '));
@@ -153,16 +158,16 @@ function pairCompounds(identity: Identity, widespread: readonly string[]): Compo
           ...single.map((name) => compound(`born:${name}:${day}`, 'identifying')),
           ...looseKeysOf(names).map((key) => compound(`like:${key}:${day}`, 'identifying')),
         ]),
-    ...keys.map((key) => compound(`name:${key}`, year === undefined && isTelling(key) ? 'tentative' : undefined)),
+    ...keys.map((key) => compound(`name:${key}`, (year === undefined || mayBeChild) && isTelling(key) ? 'tentative' : undefined)),
   ];
 }
 
 /** Everything that a person is found by. No compound is one part of a longer name alone: its frequency would expose the name. */
-export function searchCompounds(identity: Identity): Compound[] {
+export function searchCompounds(identity: Identity, { mayBeChild = false } = {}): Compound[] {
   const readings = wordsOf(identity.names);
   const all = [
-    ...pairCompounds(identity, widespreadPairs(readings)),
-    ...wholeNameCompounds(identity, readings),
+    ...pairCompounds(identity, widespreadPairs(readings), mayBeChild),
+    ...wholeNameCompounds(identity, readings, mayBeChild),
     ...partCompounds(identity, readings),
   ];
   const isMarked = ({ identifying, tentative }: Compound): boolean => identifying || tentative;

@@ -1,6 +1,8 @@
 -- Locks candidates that wait for a score, and returns both encrypted identities of each. `ids` limits them to these returns.
 CREATE FUNCTION unscored_matches(ids uuid[], most integer)
-RETURNS TABLE (match_id uuid, relatives boolean, person_ref uuid, return_id uuid, sealed bytea, first_names bytea, former_numbers bytea)
+RETURNS TABLE (
+  match_id uuid, relatives boolean, person_ref uuid, return_id uuid, sealed bytea, first_names bytea, former_numbers bytea, may_be_child boolean
+)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   waiting uuid[];
@@ -13,7 +15,8 @@ BEGIN
   RETURN QUERY WITH locked AS (
       SELECT m.* FROM public.identity_match m WHERE m.match_id = ANY (waiting) AND NOT m.is_scored AND public.may_score(m) FOR UPDATE SKIP LOCKED
     )
-    SELECT m.match_id, (p.party_id = q.party_id) IS TRUE, side.ref, side.id, i.sealed, i.first_names, i.former_numbers
+    SELECT m.match_id, (p.party_id = q.party_id) IS TRUE, side.ref, side.id, i.sealed, i.first_names, i.former_numbers,
+      public.may_be_child(side.ref)
     FROM locked m
       JOIN public.planned_return p ON p.return_id = m.return_id
       JOIN public.planned_return q ON q.return_id = m.other_return_id

@@ -30,10 +30,7 @@ BEGIN
     held AS MATERIALIZED (
       SELECT p.return_id, p.case_ref, p.organisation, named.stop_id, gen_random_uuid() AS act_id
       FROM public.planned_return p,
-        -- A derived id, because the message and the freshness check may deliver the same report in either order.
-        LATERAL (
-          SELECT overlay(overlay(md5(concat(p.return_id, of_return, of_version, of_act)) PLACING '3' FROM 13) PLACING '8' FROM 17)::uuid
-        ) named (stop_id)
+        public.danger_hold_id(p.return_id, of_return, of_version, of_act) named (stop_id)
       WHERE p.return_id = ANY (concerned)
         AND p.state <> 'draft'
         AND (of_act IS NULL OR p.return_id <> ALL (files) AND (public.active_departure(p.return_id)).departure_id IS NULL)
