@@ -62,9 +62,13 @@ for (const seed of SEEDS[sample]) {
   for (let index = 0; index < cases; index += 1) {
     const tradition = names[index % names.length];
     const twin = random.chance(TWIN_SHARE) ? people[index - names.length]?.entry : undefined;
-    const entry = twin === undefined ? drawn(random, tradition, CHILDREN.returns) : entryOf(twinOf(random, tradition, twin.identity), twin.mayBeChild);
+    const entry =
+      twin === undefined ? drawn(random, tradition, CHILDREN.returns) : entryOf(twinOf(random, tradition, twin.identity), twin.mayBeChild);
     const [onReturns, referred] = [returns.compare(entry), referrals.compare(entry)];
-    const holding = [...onReturns.filter(({ strength }) => strength === 'strong'), ...referred.filter(({ strength }) => strength !== 'none')];
+    const holding = [
+      ...onReturns.filter(({ strength }) => strength === 'strong'),
+      ...referred.filter(({ strength }) => strength !== 'none'),
+    ];
     const held = holding.length > 0;
     count(tradition, {
       people: 1,

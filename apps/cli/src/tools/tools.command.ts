@@ -16,7 +16,7 @@ async function runOnCountryRisk(file: string, args: readonly string[]): Promise<
 function rulebook(args: readonly string[]): Promise<number> {
   const file = 'dist/apps/country-risk/src/rulebook/rulebook.command.js';
   const namesDigest = args.some((arg) => /^[0-9a-f]{64}$/.test(arg) && !existsSync(arg));
-  return (args[0] === 'impact' && args.length > 1) || namesDigest ? runOnCountryRisk(file, args) : runProgram(file, args);
+  return args[0] === 'impact' || namesDigest ? runOnCountryRisk(file, args) : runProgram(file, args);
 }
 
 function reviews(args: readonly string[]): Promise<number> {

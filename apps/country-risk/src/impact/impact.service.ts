@@ -47,7 +47,13 @@ export class ImpactService {
     const compared = new Comparison(inForce, candidate, today, this.profiles);
     const counts = new Counts(page);
     for (let last: string | null = NIL_UUID; last !== null;) last = (await this.count(compared, counts, last, PAGE))?.caseRef ?? null;
-    return { inForce: inForce.digest, candidate: candidate.digest, judged: compared.judged, ...counts.total() };
+    return {
+      inForce: inForce.digest,
+      candidate: candidate.digest,
+      judged: compared.judged,
+      changedResults: counts.changedCases.length,
+      ...counts.total(),
+    };
   }
 
   /**
@@ -183,8 +189,8 @@ class Counts {
   add(caseRef: string, { changesResult, ...difference }: Compared): void {
     this.open += 1;
     if (changesResult) this.changedCases.push(caseRef);
-    if (isSame(difference)) return;
-    this.affected += 1;
+    if (!isSame(difference)) this.affected += 1;
+    else if (!changesResult) return;
     for (const what of ['gained', 'lost', 'changed'] as const) {
       for (const code of difference[what]) {
         const counted = this.safeguards.get(code) ?? { code, gained: 0, lost: 0, changed: 0 };

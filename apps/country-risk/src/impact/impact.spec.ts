@@ -154,7 +154,7 @@ describe('impact', () => {
     const named = [...found.returns, ...second.returns].map(({ caseRef }) => caseRef);
     expect(named).toEqual([...new Set(named)].sort());
     expect(refs).toEqual(expect.arrayContaining(named));
-    expect(describeImpact(found)).toContain('60 open returns, 40 of them come out otherwise');
+    expect(describeImpact(found)).toContain('60 open returns, 40 of them with a different result');
     expect(describeImpact(found)).toContain(`more: --after ${String(found.next)}`);
     expect(await written()).toEqual(before);
   });
@@ -169,6 +169,9 @@ describe('impact', () => {
       safeguards: [{ code: 'SG-22', lost: 20 }],
       returns: [],
     });
+    // The forty with advice had it satisfied. That it no longer applies changes their result too, and so suspends an approval.
+    const named = await impact.of(other, { after: null, limit: 100 });
+    expect([named.changedResults, named.returns.length]).toEqual([60, 60]);
     const advised = compileRulebook(changeRule(shipped.content, { code: 'SG-22', effect: 'advisory' })!);
     expect(await impact.of(advised, { after: null, limit: 0 })).toMatchObject({
       affected: 20,

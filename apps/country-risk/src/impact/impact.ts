@@ -21,12 +21,14 @@ export interface Impact {
   readonly candidate: string;
   readonly open: number;
   readonly affected: number;
+  /** Returns whose result differs in any way, such as a safeguard that is newly satisfied. An approval among them is suspended. */
+  readonly changedResults: number;
   /** Reviews made to find out: cases that read alike under both rulebooks are judged once. */
   readonly judged: number;
   readonly safeguards: readonly SafeguardImpact[];
   /** `standard → high` and how many. */
   readonly levels: Readonly<Record<string, number>>;
-  /** Affected returns in the order of their references: the first `limit` after the cursor. */
+  /** Returns with a different result in the order of their references: the first `limit` after the cursor. */
   readonly returns: readonly ({ readonly caseRef: string } & OutcomeDifference)[];
   /** The last reference of a full page; null = there are no more. */
   readonly next: string | null;

@@ -18,8 +18,8 @@ return-safeguard rulebook evaluate FILE    works a JSON list of cases (- = stand
 return-safeguard rulebook coverage [FOLDER]
                                         what its written cases show of every rule; fails while a branch of a condition is not shown both ways
 return-safeguard rulebook diff A B [--json]      what B says otherwise than A; each a folder, or the digest of a rulebook in the database (DATABASE_URL)
-return-safeguard rulebook impact FOLDER [--json] [--limit 50] [--after CASEREF]
-                                        which open returns (DATABASE_URL) would gain, lose or change safeguards; writes nothing
+return-safeguard rulebook impact [FOLDER] [--json] [--limit 50] [--after CASEREF]
+                                        what the rulebook that ships, or that one, would do to the open returns; writes nothing
 `;
 
 const out = (text: string): void => {
@@ -90,7 +90,7 @@ async function diff(from: string, to: string, asJson: boolean): Promise<void> {
   out(asJson ? JSON.stringify(difference, null, 2) : describeDifference(difference));
 }
 
-async function impact(folder: string, { json, limit, after }: Options): Promise<void> {
+async function impact(folder: string | undefined, { json, limit, after }: Options): Promise<void> {
   const candidate = loadRulebook(folder);
   const { withDatabase } = await import('../impact/stored-rulebooks.loader.js');
   const most = Number(limit ?? 50);
@@ -118,8 +118,8 @@ async function run([command, ...given]: readonly string[], options: Options): Pr
     await diff(argument, second, options.json === true);
     return 0;
   }
-  if (command === 'impact' && argument !== '') {
-    await impact(argument, options);
+  if (command === 'impact') {
+    await impact(given[0], options);
     return 0;
   }
   return ofOne(command, argument);

@@ -10,6 +10,7 @@ export const SUSPENSION_KINDS = [
   'facts-changed',
   'support-ended',
   'second-signature',
+  'rulebook-changed',
   'other',
 ] as const;
 export type SuspensionKind = (typeof SUSPENSION_KINDS)[number];

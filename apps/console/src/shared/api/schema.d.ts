@@ -25851,7 +25851,7 @@ export interface components {
         };
         SuspensionCauseView: {
             /** @enum {string} */
-            kind: "transit-crisis" | "destination-crisis" | "destination-advisory" | "destination-risk" | "moratorium" | "adverse-evidence" | "evidence-retracted" | "evidence-expired" | "facts-changed" | "support-ended" | "second-signature" | "other";
+            kind: "transit-crisis" | "destination-crisis" | "destination-advisory" | "destination-risk" | "moratorium" | "adverse-evidence" | "evidence-retracted" | "evidence-expired" | "facts-changed" | "support-ended" | "second-signature" | "rulebook-changed" | "other";
             /** @example RS */
             country: string | null;
             documents: string[];

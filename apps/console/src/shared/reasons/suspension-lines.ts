@@ -14,6 +14,12 @@ export function useSuspensionCause(): (cause: SuspensionCause) => string[] {
   const list = (codes: readonly string[]): string => new Intl.ListFormat(i18n.language).format(codes.map((code) => nameOf(code)));
   return ({ kind, country, documents, facts, partner, codes }) => {
     const about = { country: country === null ? '–' : format.country(country), documents: list(documents) };
+    if (kind === 'rulebook-changed')
+      return [
+        t('cause.rulebook-changed'),
+        ...codes.map((code) => t('cause.rule', { code, title: nameOf(code) })),
+        ...(country === null ? [] : [t('cause.destination-risk', about)]),
+      ];
     const event = kind === 'other' ? [] : [kind === 'moratorium' && country === null ? t('authority') : t(`cause.${kind}`, about)];
     return [
       ...new Set([

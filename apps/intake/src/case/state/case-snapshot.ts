@@ -127,6 +127,8 @@ export interface ChangesAfterApproval {
   /** The transit country in which a crisis began. */
   readonly transitCrisis?: string;
   readonly isDestinationLevelChanged?: boolean;
+  /** The safeguards whose result changed, if that review was the first under a new rulebook. */
+  readonly changedRules?: readonly string[];
   /** The organisation whose support confirmation ended. */
   readonly partner?: string;
   readonly stop?: Halt;

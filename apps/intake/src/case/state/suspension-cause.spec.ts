@@ -8,6 +8,8 @@ test.each([
   [['G-04', 'SG-02', 'SG-11', 'outcome-changed'], {}, { kind: 'destination-crisis', country: 'GE' }],
   [['G-05', 'SG-13', 'outcome-changed'], {}, { kind: 'destination-advisory', country: 'GE' }],
   [['outcome-changed'], { isDestinationLevelChanged: true }, { kind: 'destination-risk', country: 'GE' }],
+  [['G-05', 'SG-12', 'outcome-changed'], { changedRules: ['SG-12'] }, { kind: 'rulebook-changed', codes: ['SG-12'], country: null }],
+  [['outcome-changed'], { changedRules: [], isDestinationLevelChanged: true }, { kind: 'rulebook-changed', country: 'GE' }],
   [['G-08'], {}, { kind: 'moratorium', country: 'GE' }],
   [['G-08'], { stop: 'person-missing' as const }, { kind: 'other', codes: ['person-missing'] }],
   [REVISED, { facts: ['gender', 'persons', 'travelFitness:1234'] }, { kind: 'facts-changed', facts: ['gender', 'travelFitness'] }],

@@ -40,6 +40,8 @@ function ofRevision({ facts = [], adverse = [], retracted = [] }: ChangesAfterAp
 
 function ofReview(codes: readonly string[], changes: ChangesAfterApproval): SuspensionCause | undefined {
   const country = changes.destination ?? null;
+  if (changes.changedRules !== undefined)
+    return cause('rulebook-changed', { codes: changes.changedRules, country: changes.isDestinationLevelChanged === true ? country : null });
   const event = DESTINATION_EVENTS.find(([safeguard]) => codes.includes(safeguard));
   if (event !== undefined) return cause(event[1], { country });
   // A crisis on the route outdates the risk assessment, which reopens SG-02.

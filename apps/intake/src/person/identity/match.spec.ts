@@ -69,7 +69,10 @@ test.each<[string, Person, Person, boolean, string]>([
   ['a rare name on two placeholders', person('Efosa/Igbinade', '1995-01-01'), person('Efosa/Igbinade', '1996-01-01'), false, 'none'],
   ['a common name, the year off by one', person('Thi Lan/Nguyen', DAY), person('Thi Lan/Nguyen', '1996-03-04'), false, 'none'],
 ])('different birth years: %s', (_, one, other, mayBeChild, strength) => {
-  expect([compareIdentities(one, other, { mayBeChild }).strength, compareIdentities(other, one, { mayBeChild }).strength]).toEqual([strength, strength]);
+  expect([compareIdentities(one, other, { mayBeChild }).strength, compareIdentities(other, one, { mayBeChild }).strength]).toEqual([
+    strength,
+    strength,
+  ]);
   if (strength === 'weak') expect(areCandidates(one, other, mayBeChild)).toBe(true);
 });
 

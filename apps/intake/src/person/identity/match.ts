@@ -48,7 +48,12 @@ function compareBirthDates(one: string | undefined, other: string | undefined): 
 const yearsApart = (one: string, other: string): number => Math.abs(Number(one.slice(0, 4)) - Number(other.slice(0, 4)));
 
 /** Whether one person plausibly has both birth years: a child registered as an adult, or a year that is off by one. */
-function isYearDisputed(name: NameComparison | undefined, one: string | undefined, other: string | undefined, mayBeChild: boolean): boolean {
+function isYearDisputed(
+  name: NameComparison | undefined,
+  one: string | undefined,
+  other: string | undefined,
+  mayBeChild: boolean,
+): boolean {
   if (name?.isSameFullName !== true || one === undefined || other === undefined) return false;
   const years = yearsApart(one, other);
   if (mayBeChild) return years > 0 && years <= MATCH_WEIGHTS.mostDisputedYears;
@@ -87,7 +92,8 @@ export function compareIdentities(one: Identity, other: Identity, { relatives = 
   const isNumberDecisive = sharesNumber && name?.suggestsRelative !== true;
   const isStrong = weight >= thresholds.strong && (isNumberDecisive || sharesYear) && !mayBeTwins;
   // The same number, or the same full name with a birth year that fits, is never dismissed by its weight.
-  const isWeak = sharesNumber || isDisputed || (birthDate.agreement !== 'different' && (weight >= thresholds.weak || name?.isSameFullName === true));
+  const isWeak =
+    sharesNumber || isDisputed || (birthDate.agreement !== 'different' && (weight >= thresholds.weak || name?.isSameFullName === true));
   const fields = MATCH_FIELDS.map((field) => ({
     field,
     agreement: evidence[field].agreement,

@@ -149,7 +149,8 @@ export class RegistrationService {
       ...{ input, persons, evidence, prepared, excludedPlaces, hints, change, newId },
       seal: sealed?.vault,
       newKey: draft === undefined && sealed !== undefined,
-      searchTokens: ({ personRef, input: { identity } }) => identity === undefined ? [] : this.vault.searchTokens(identity, { mayBeChild: mayBeChild(prepared, personRef) }),
+      searchTokens: ({ personRef, input: { identity } }) =>
+        identity === undefined ? [] : this.vault.searchTokens(identity, { mayBeChild: mayBeChild(prepared, personRef) }),
       markIssuer: (issuer) => this.vault.keyedDigests('issuers')(issuer),
     });
     const record = { caseRef, revision: 1, recordedAt: at, authority: caller.organisation, prepared, excludedPlaces };

@@ -17,33 +17,36 @@ async function decide(user, file: CaseFile) {
 const retract = (file: CaseFile, actId: string) =>
   intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-details', explanation: REASONS }, {});
 
-  test('"different people" ends the family’s danger holds from the stranger’s case, but not their own, and a retraction restores them', async () => {
-    const identity = called('Wei', 'Wang', '1959-03-04');
-    const stranger = await registered(identity);
-    const file = await registered(identity, { party: { kind: 'family' } });
-    const brother = await registered(called('Jun', 'Wang', '1958-07-08'), { party: { partyId: (await view(file)).party.partyId } });
-    const reportThreat = ({ caseRef }: CaseFile) => {
-      const report = { caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-      const concern = messageOf(ConcernRaised, { ...report, organisation: 'ngo-harbour', safety: 'threatened' });
-      return intake.app.get(ArrivalService).other('concern', [received(concern)]);
-    };
-    const isActive = `cause = 'not-safe' AND stop_id NOT IN (SELECT stop_id FROM stop_end)`;
-    const dangers = async () => [await intake.count('stop', stranger, isActive), await intake.count('stop', file, isActive), await intake.count('stop', brother, isActive)];
-    const separate = async () => {
-      await decide('olga.officer', file);
-      return (await decide('sara.senior', file)).body.actId;
-    };
-    await reportThreat(stranger);
-    expect(await dangers()).toEqual([1, 1, 1]);
-    const actId = await separate();
-    expect([await halts(stranger), await halts(file), await halts(brother)]).toEqual([['not-safe'], [], []]);
+test('"different people" ends the family’s danger holds from the stranger’s case, but not their own, and a retraction restores them', async () => {
+  const identity = called('Wei', 'Wang', '1959-03-04');
+  const stranger = await registered(identity);
+  const file = await registered(identity, { party: { kind: 'family' } });
+  const brother = await registered(called('Jun', 'Wang', '1958-07-08'), { party: { partyId: (await view(file)).party.partyId } });
+  const reportThreat = ({ caseRef }: CaseFile) => {
+    const report = { caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+    const concern = messageOf(ConcernRaised, { ...report, organisation: 'ngo-harbour', safety: 'threatened' });
+    return intake.app.get(ArrivalService).other('concern', [received(concern)]);
+  };
+  const isActive = `cause = 'not-safe' AND stop_id NOT IN (SELECT stop_id FROM stop_end)`;
+  const dangers = async () => [
+    await intake.count('stop', stranger, isActive),
+    await intake.count('stop', file, isActive),
+    await intake.count('stop', brother, isActive),
+  ];
+  const separate = async () => {
+    await decide('olga.officer', file);
+    return (await decide('sara.senior', file)).body.actId;
+  };
+  await reportThreat(stranger);
+  expect(await dangers()).toEqual([1, 1, 1]);
+  const actId = await separate();
+  expect([await halts(stranger), await halts(file), await halts(brother)]).toEqual([['not-safe'], [], []]);
 
-    expect((await retract(file, actId)).status).toBe(200);
-    expect(await dangers()).toEqual([1, 1, 1]);
+  expect((await retract(file, actId)).status).toBe(200);
+  expect(await dangers()).toEqual([1, 1, 1]);
 
-    await reportThreat(brother);
-    expect(await dangers()).toEqual([1, 2, 2]);
-    expect((await decide('selim.senior', file)).body.inForce).toBe(true);
-    expect(await dangers()).toEqual([1, 1, 1]);
-  });
-
+  await reportThreat(brother);
+  expect(await dangers()).toEqual([1, 2, 2]);
+  expect((await decide('selim.senior', file)).body.inForce).toBe(true);
+  expect(await dangers()).toEqual([1, 1, 1]);
+});

@@ -63,7 +63,10 @@ test('the upgrade finds the age disputes among open cases', async () => {
   await intake.outside.query('UPDATE person_token SET tentative = false');
   const id = await refer(intake, { identity: doubted });
   await refer(intake, { identity: referredAdult });
-  await intake.outside.query(`UPDATE referral_record SET facts = facts || '{"ageGroup": "in-doubt"}' WHERE referral_id = $1 AND kind = 'form'`, [id]);
+  await intake.outside.query(
+    `UPDATE referral_record SET facts = facts || '{"ageGroup": "in-doubt"}' WHERE referral_id = $1 AND kind = 'form'`,
+    [id],
+  );
   expect(await Promise.all(caseRefs.map(haltsOf))).toEqual([[], []]);
 
   const folder = 'apps/intake/src/database/migrations';

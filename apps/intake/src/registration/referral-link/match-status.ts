@@ -26,7 +26,11 @@ const sharesNumber = (fields: readonly FieldComparison[]): boolean =>
 const UNREADABLE: Match = { strength: 'weak', weight: 0, fields: [] };
 
 /** The closest of the referred person's identities. */
-export function bestMatch(referred: readonly Identity[] | undefined, traveller: Identity | undefined, age: { readonly mayBeChild: boolean }): Match {
+export function bestMatch(
+  referred: readonly Identity[] | undefined,
+  traveller: Identity | undefined,
+  age: { readonly mayBeChild: boolean },
+): Match {
   if (referred === undefined || traveller === undefined) return UNREADABLE;
   const matches = referred.map((identity) => compareIdentities(identity, traveller, age));
   return matches.toSorted((a, b) => rankOf(b) - rankOf(a) || b.weight - a.weight)[0] ?? compareIdentities({}, traveller);

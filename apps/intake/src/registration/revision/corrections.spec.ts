@@ -156,7 +156,11 @@ describe('the real birthday in place of 1 January', () => {
   const persons = (birthDate: string) => [
     {
       role: 'principal',
-      identity: { names: [{ full: 'Amal Placeholder' }], birthDate, numbers: [{ kind: 'passport', number: `N77${birthDate.slice(0, 4)}` }] },
+      identity: {
+        names: [{ full: 'Amal Placeholder' }],
+        birthDate,
+        numbers: [{ kind: 'passport', number: `N77${birthDate.slice(0, 4)}` }],
+      },
     },
   ];
 

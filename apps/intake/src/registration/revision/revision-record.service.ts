@@ -257,7 +257,9 @@ export class RevisionRecordService {
 
   private async match(tx: Tx, returnId: string, { before, after, persons, identified }: NextRevision): Promise<void> {
     const named = identified.map(({ personRef }) => personRef);
-    const children = persons.filter(({ personRef }) => mayBeChild(after, personRef) && (named.includes(personRef) || !mayBeChild(before, personRef)));
+    const children = persons.filter(
+      ({ personRef }) => mayBeChild(after, personRef) && (named.includes(personRef) || !mayBeChild(before, personRef)),
+    );
     for (const { personRef, input } of children)
       if (input.identity !== undefined) await this.matching.findAgeDisputes(tx, returnId, personRef, input.identity);
     if (named.length + children.length > 0) await this.matching.scoreEntered(tx, [returnId], { isLocked: true });

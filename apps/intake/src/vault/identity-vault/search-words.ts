@@ -124,7 +124,11 @@ function wholeNameCompounds({ birthDate }: Identity, readings: Words, mayBeChild
       if (birthDate === undefined) return [compound(text, 'tentative')];
       // Such a name has no identifying pair.
       const kind = words.length > 2 && words.every(isWidespread) ? 'identifying' : 'tentative';
-      return [compound(`${text}:${birthDate.slice(0, 4)}`, kind), compound(text, mayBeChild ? 'tentative' : undefined), ...(words.some(isRare) ? birthday : []).map((day) => compound(`${text}:${day}`, 'tentative'))];
+      return [
+        compound(`${text}:${birthDate.slice(0, 4)}`, kind),
+        compound(text, mayBeChild ? 'tentative' : undefined),
+        ...(words.some(isRare) ? birthday : []).map((day) => compound(`${text}:${day}`, 'tentative')),
+      ];
     });
 }
 

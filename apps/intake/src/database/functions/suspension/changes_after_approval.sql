@@ -1,9 +1,10 @@
--- The first changes after an approval that could suspend it: a revision, a different review, ended support and a stop.
+-- The first changes after an approval that could suspend it: a revision, a different review or rulebook, ended support and a stop.
 -- suspension-cause.ts picks the one that did. They are read from the case's records, so older suspensions are explained too.
 CREATE FUNCTION changes_after_approval(a approval) RETURNS jsonb
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   approved public.risk_review;
+  previous public.risk_review;
   later public.risk_review;
   revised public.return_revision;
   changes jsonb;
@@ -45,6 +46,11 @@ BEGIN
       LIMIT 1
     )
   );
+  -- Compared with the review just before it: an earlier change of the rulebook left the result as it was.
+  SELECT r.* INTO previous FROM public.risk_review r WHERE r.return_id = a.return_id AND r.version < later.version ORDER BY r.version DESC LIMIT 1;
+  IF later.rulebook_digest <> previous.rulebook_digest THEN
+    changes := changes || jsonb_build_object('changedRules', public.changed_safeguards(previous.safeguards, later.safeguards));
+  END IF;
   SELECT v.*
   INTO revised
   FROM public.return_revision v
