@@ -2,6 +2,9 @@ import type { Facts } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { agreedToHandover, baselineCase, caseOf, confirmed, dayFrom, inState, registered } from './cases.js';
 import { Mesh } from './mesh.js';
+import type { Answer } from './mesh.js';
+
+type Body = Answer['body'];
 
 let mesh: Mesh;
 beforeAll(async () => {
@@ -45,7 +48,7 @@ const current = (caseRef: string) =>
 async function openIn(caseRef: string): Promise<Record<string, string>> {
   const { review } = await current(caseRef);
   const { safeguards } = (await mesh.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body;
-  return Object.fromEntries(safeguards.filter(({ status }: any) => status === 'open').map(({ code, standing }: any) => [code, standing]));
+  return Object.fromEntries(safeguards.filter(({ status }: Body) => status === 'open').map(({ code, standing }: Body) => [code, standing]));
 }
 async function act(user: Parameters<Mesh['send']>[0], method: 'post' | 'patch', caseRef: string, path: string, body: object) {
   const { revision } = (await caseOf(mesh, caseRef)).body;
@@ -71,7 +74,7 @@ async function supported(caseRef: string): Promise<void> {
 }
 async function questionsFor(caseRef: string): Promise<string[]> {
   const { body } = await mesh.get('olga.officer', `/api/returns/${caseRef}/tasks`);
-  return body.items.flatMap(({ parts }: any) => parts.flatMap(({ questions }: any) => questions.map(({ id }: any) => id)));
+  return body.items.flatMap(({ parts }: Body) => parts.flatMap(({ questions }: Body) => questions.map(({ id }: Body) => id)));
 }
 const NOT_CLEARED = { status: 409, body: { type: '/problems/not-cleared' } };
 const NEW_QUESTIONS = ['ownCountry', 'onwardRiskAssessed', 'newParent', 'decisionWeighedChild', 'receptionVerifiedFirst'];
@@ -118,7 +121,7 @@ describe('going home to the town of recruitment', () => {
     const caseRef = await reviewed({ ...COOK, ...FORCED, relocationViable: 'yes' });
     await seniorNote(caseRef, ['SG-09', 'SG-49', 'SG-50']);
     expect(await openIn(caseRef)).toEqual({ 'SG-09': 'adverse' });
-    expect((await current(caseRef)).openSafeguards.find(({ code }: any) => code === 'SG-09').lift).toBeNull();
+    expect((await current(caseRef)).openSafeguards.find(({ code }: Body) => code === 'SG-09').lift).toBeNull();
     const refused = await approve(caseRef, ['RF-11', 'RF-12']);
     expect(refused).toMatchObject(NOT_CLEARED);
     expect(JSON.stringify(refused.body.obstacles)).toContain('SG-09');
@@ -153,6 +156,18 @@ describe('a forced return towards the traffickers', () => {
   });
 });
 
+test('the forced return of an unaccompanied child asks about the return decision, and only a newer one lets an officer change a no', async () => {
+  const base = baselineCase(mesh, { facts: { ...FORCED, childSituation: 'unaccompanied' }, without: ['EV-12', 'EV-30'] }) as Body;
+  const caseRef = await registered(mesh, { ...base, persons: [{ ...base.persons[0], ageBand: '16-17', identity: undefined }] });
+  expect(await newQuestionsFor(caseRef)).toEqual(['decisionWeighedChild', 'newParent', 'receptionVerifiedFirst']);
+  expect((await act('sara.senior', 'patch', caseRef, '', { facts: { decisionWeighedChild: 'no' } })).status).toBe(200);
+  expect(await openIn(caseRef)).toMatchObject({ 'SG-30': 'adverse' });
+  const changed = await act('olga.officer', 'patch', caseRef, '', { facts: { decisionWeighedChild: 'yes' } });
+  expect(changed).toMatchObject({ status: 422, body: { errors: [{ rule: 'grave-fact' }] } });
+  expect((await act('olga.officer', 'post', caseRef, '/evidence', { evidence: [record('EV-10', 'lawyer')] })).status).toBe(201);
+  await answer(caseRef, { decisionWeighedChild: 'yes' });
+});
+
 test('consent that is signed in a transit zone needs a second signature', async () => {
   const caseRef = await reviewed({ detained: 'yes' });
   await supported(caseRef);
@@ -168,8 +183,8 @@ test('the decision on a forced return after fifteen years must address private l
 });
 
 test('the review marks the law that applies on its day, and the rulebook that of any day', async () => {
-  const returnLaw = ({ safeguards }: any) =>
-    safeguards.find(({ code }: any) => code === 'SG-14').sources.filter(({ instrument }: any) => ['RD', 'RR'].includes(instrument));
+  const returnLaw = ({ safeguards }: Body) =>
+    safeguards.find(({ code }: Body) => code === 'SG-14').sources.filter(({ instrument }: Body) => ['RD', 'RR'].includes(instrument));
   const on = async (day: string) => returnLaw((await mesh.get('olga.officer', `/api/rulebook?on=${day}`)).body);
   expect(await on('2027-10-16')).toMatchObject([
     { instrument: 'RD', until: '2027-10-16', inForce: true },

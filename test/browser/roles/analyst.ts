@@ -269,7 +269,10 @@ export function analystJourneys(scene: () => Scene): void {
     await page.getByLabel('Search the rules').fill('identification');
     await until(async () => (await rules.count()) > 0 && (await rules.count()) < all);
     await show(page, '/rulebook/SG-22');
-    await page.getByRole('region', { name: 'Legal basis' }).getByRole('listitem').first().waitFor();
+    await page
+      .getByRole('region', { name: 'Legal basis' })
+      .getByText(/\(Return Directive\) \(.*applies (until|after) .*2027\)/)
+      .waitFor();
     await page.getByLabel('Effect').selectOption('advisory');
     await page.getByRole('button', { name: 'Preview the impact' }).click();
     await page.getByText(/^Open returns: ≤\s[1-9]/).waitFor();

@@ -39,6 +39,24 @@ test("the snapshot makes nine dimensions known for 150 destinations, and keeps a
   expect(await valueOf('MD', 'wgi-rule-of-law')).toMatchObject({ publisher: 'World Bank WGI', licence: 'CC BY 4.0', origin: 'derived' });
 });
 
+test('the Gambia stays high on 1 March, when a bad figure goes stale', async () => {
+  const source = { publisher: 'UN', edition: 'list', referencePeriod: '2026', licence: 'facts', source: 'treaties.un.org' };
+  const treaties = { ...source, indicator: 'missing-treaties', value: '0', referenceEnd: '2026-12-31' };
+  expect((await service.enter('/api/countries/GM/indicators', treaties)).status).toBe(201);
+  const seen = [];
+  for (const day of ['2027-02-28', '2027-03-01']) {
+    service.clock.set(`${day}T09:00:00Z`);
+    const profile = await profileOf('GM');
+    const floors = valuesOf(profile).filter(({ fresh, level }) => !fresh && (level === 'high' || level === 'extreme'));
+    seen.push([profile.level, floors.length > 0]);
+  }
+  service.clock.set('2027-01-03T09:00:00Z');
+  expect(seen).toEqual([
+    ['high', false],
+    ['high', true],
+  ]);
+});
+
 test('loading it again writes nothing', async () => {
   const before = [await versions(), await service.rows('SELECT count(*) FROM indicator_value')];
   await service.app.get(EmbeddedLoader).takeIn();

@@ -5,19 +5,19 @@ const takesPart = (state: string): boolean => `${MEMBER_STATES} IS NO CH LI`.spl
 
 /** See docs/concepts/risk-review.md#kinds-of-destination: what follows from other facts, where nobody stated it. */
 export function linkToDestination({ facts: all, persons, state }: NaiveCase): Record<string, string> {
-  const facts = Object.fromEntries(Object.entries(all as Record<string, any>).filter(([, value]) => value !== 'unknown'));
-  const country: string | undefined = facts['destinationCountry'] ?? facts['destinationRegion']?.slice(0, 2);
+  const facts = Object.fromEntries(Object.entries(all as Record<string, unknown>).filter(([, value]) => value !== 'unknown'));
+  const country = ((facts['destinationCountry'] ?? facts['destinationRegion']) as string | undefined)?.slice(0, 2);
   const follows: Record<string, string> = {};
 
   const ofPrincipal = persons.find(({ role }) => role === 'principal')?.destinationAdmission ?? 'unknown';
   const admission = ofPrincipal === 'unknown' ? facts['destinationAdmission'] : ofPrincipal;
-  if (admission === 'national' || facts['nationalities']?.includes(country)) follows['ownCountry'] = 'yes';
+  if (admission === 'national' || (facts['nationalities'] as unknown[] | undefined)?.includes(country)) follows['ownCountry'] = 'yes';
   if (admission === 'permanent-right' && facts['stateless'] === 'yes') follows['ownCountry'] = 'yes';
 
   if (country !== undefined) follows['euAsylumRules'] = takesPart(country) ? 'yes' : 'no';
   if (state !== undefined && !takesPart(state)) follows['euAsylumRules'] = 'no';
 
-  const places: { country: string; stage: string }[] = facts['traffickingPlaces'] ?? [];
+  const places = (facts['traffickingPlaces'] ?? []) as { country: string; stage: string }[];
   const exploitedIn = places.filter(({ stage }) => stage === 'exploitation').map((place) => place.country);
   const candidates = exploitedIn.length > 0 ? exploitedIn : places.map((place) => place.country);
   if (country !== undefined && exploitedIn.includes(country)) follows['exploitedAtDestination'] = 'yes';
