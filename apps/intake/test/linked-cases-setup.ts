@@ -53,7 +53,12 @@ export const partyOf = async (kind: string): Promise<string> => {
   return partyId;
 };
 /** Somebody whom no other test knows, as a request names her. */
-export const somebody = () => ({ names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate: `${String((born += 2))}-03-04` });
+export function somebody() {
+  born += 2;
+  // Each has another birthday too, or they would all be candidates for a mistyped year.
+  const birthDate = new Date(Date.UTC(born, 2, born - 1908)).toISOString().slice(0, 10);
+  return { names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate };
+}
 export const register = async (body: object): Promise<CaseFile> => {
   const { status, body: answer } = await intake.post('olga.officer', '/api/returns', body);
   expect([status, answer.errors]).toEqual([201, undefined]);
