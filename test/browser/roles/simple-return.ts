@@ -6,7 +6,7 @@ import { saying } from '../hands.js';
 import type { Scene } from './support.js';
 
 export function simpleReturnJourney(scene: () => Scene): void {
-  test('an officer takes an adult in no danger from nothing to approval in ten forms and a hundred actions', async () => {
+  test('an officer takes an adult in no danger from nothing to approval in ten forms and ninety actions', async () => {
     const { consoles } = scene();
     const { mesh } = consoles;
     const officer = new Caseworker(mesh, await consoles.at('olga.officer', '/returns'));
@@ -41,7 +41,7 @@ export function simpleReturnJourney(scene: () => Scene): void {
     const approved = await inState(mesh, caseRef, 'approved');
 
     expect(officer.forms).toEqual(['registration', ...Object.keys(NO_DANGER), 'decision']);
-    expect(officer.actions + partner.actions).toBeLessThanOrEqual(100);
+    expect(officer.actions + partner.actions).toBeLessThanOrEqual(90);
     expect(approved.consents).toContainEqual(expect.objectContaining({ code: 'CN-02', given: true }));
 
     const requests = (await mesh.get('olga.officer', `/api/support-requests?caseRef=${caseRef}`)).body.items;

@@ -1,7 +1,6 @@
 import { isBeingAssessed } from '@safeguard/vocabulary/stages';
 import { MAY_HAPPEN_AGAIN } from '@safeguard/vocabulary/warnings';
 import { subjectOf } from '../../shared/facts/facts.js';
-import type { components } from '../../shared/api/schema.js';
 import { barsOf } from './bars.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 
@@ -20,9 +19,9 @@ export const isAdverse = ({ standing }: OpenSafeguard): boolean => standing === 
 export const statedConcerns = ({ facts }: PlannedReturn): readonly string[] => CONCERNS.filter((fact) => facts[fact] === 'yes');
 
 /** Whether a reason of the review is a stated risk to the person or at the destination, or a protection stated to be lacking. */
-export function isReportedRisk({ expression, value }: components['schemas']['BecauseView']): boolean {
-  if (expression.startsWith('notshown(')) return String(value) === 'no';
-  return String(value) === 'yes' && (expression.startsWith('maybe(c.') || CONCERNS.includes(subjectOf(expression) ?? ''));
+export function isReportedRisk({ expression, value }: { readonly expression: string; readonly value?: unknown }): boolean {
+  if (expression.startsWith('notshown(')) return value === 'no';
+  return value === 'yes' && (expression.startsWith('maybe(c.') || CONCERNS.includes(subjectOf(expression) ?? ''));
 }
 
 /** As in the worklist, and also during the short review that follows each saved task. */

@@ -7,6 +7,7 @@ import { Citations } from '../../shared/rules/citations.js';
 import { useRules } from '../../shared/rules/rules.js';
 import { useBecause } from '../travellers/who-travels.js';
 import { WORLD } from '../../countries/world/area.js';
+import { OF_COUNTRY_DATA } from './assessment.js';
 import type { Step } from './easiest-options.js';
 import { Waiver } from './waiver.js';
 import { isAuthority } from '../officer/worklist-filter.js';
@@ -26,13 +27,20 @@ interface Props {
 
 export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
   const reviewed = reasons?.safeguards.find(({ code }) => code === open.code);
-  const { t } = useTranslation('case');
+  const { t } = useTranslation(['case', 'case-page']);
   const becauseOf = useBecause(planned);
   const { wordingOf } = useRules();
   const [isWider, widen] = useState(false);
   const because = reviewed?.because ?? [];
   // The usual remedy asks for papers that may all be there.
   const isFoundAgainst = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
+  const remedy = (): string => {
+    if (open.bar === 'adverse') return t('case-page:next.bar-adverse');
+    if (isFoundAgainst) return t('safeguard.finding');
+    return open.standing === 'unanswered' && OF_COUNTRY_DATA.has(open.code)
+      ? t('case-page:next.country-data')
+      : wordingOf(open.code, 'remedy', open.nextStep);
+  };
   const [shortest = [], ...others] = ways;
   const { roles } = useMe();
   const mayLift = isAuthority(roles) && open.lift !== null;
@@ -56,8 +64,8 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
         </div>
       )}
       <Text fw={600}>{t('safeguard.way')}</Text>
-      {shortest.length === 0 ? (
-        <Text>{isFoundAgainst ? t('safeguard.finding') : wordingOf(open.code, 'remedy', open.nextStep)}</Text>
+      {shortest.length === 0 || open.bar === 'adverse' ? (
+        <Text>{remedy()}</Text>
       ) : (
         <SafeguardOption planned={planned} safeguard={open.code} way={shortest} />
       )}

@@ -47,7 +47,7 @@ export function BarCard({ planned, open }: { readonly planned: PlannedReturn; re
         )}
         <div>
           <Text fw={600}>{t('law', { rule: titleOf(code, title) })}</Text>
-          <Citations code={code} abbreviated={source} />
+          <Citations code={code} abbreviated={source} asOf={planned.review?.asOf} />
         </div>
       </Stack>
     </section>
