@@ -123,11 +123,7 @@ describe('from registration to follow-up', () => {
       ['arrivesLocal', '14'],
     ] as const) {
       await hands.write(say(`journey:${field}`), typed(hour));
-      // Each part of a time by itself, as the field asks for it.
-      if (!isOnPhone) {
-        await page.keyboard.press('ArrowRight');
-        await page.keyboard.type(hour === '14' ? '0200P' : '1000A');
-      }
+      if (!isOnPhone) await page.keyboard.type(hour === '14' ? '0200P' : '1000A');
       if (field === 'departsLocal') await hands.write(say('journey:fromCountry'), isOnPhone ? 'AT' : 'Austria');
     }
     await hands.write(say('journey:name.optional'), `name ${HOSTILE}`);

@@ -7,6 +7,7 @@ import { factsOfPrincipal } from '../travellers/who-travels.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { factsOver, listOver } from '../../shared/ui/merge-edits.js';
+import { NewDatesWarning } from '../journey/dates-warning.js';
 import { FactField } from './fact-field.js';
 import type { FactName, Facts as Stated } from './fact-field.js';
 import { RecurringRisk } from './recurring-risk.js';
@@ -92,6 +93,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
       }}
     >
       <Stack>
+        {(typed.earliest ?? typed.latest) !== undefined && <NewDatesWarning earliest={earliest} latest={latest} />}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <TextInput {...day('earliest', earliest)} />
           <TextInput {...day('latest', latest)} />

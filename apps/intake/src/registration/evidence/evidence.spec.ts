@@ -1,3 +1,4 @@
+import { nextDay } from '@safeguard/contracts';
 import { randomUUID } from 'node:crypto';
 import type { FactsOnRecord } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
@@ -413,6 +414,11 @@ describe('resent evidence', () => {
     for (const end of [earliest, baselineWindow(latest).latest]) expect(await until(end)).toMatchObject({ errors: [{ rule: 'on-file' }] });
     await send({ travelWindow: { earliest, latest: earliest } });
     expect(await until()).toMatchObject({ changed: false });
+  });
+
+  test('a travel plan without an end date lasts through the evening of the last travel date in every time zone', async () => {
+    const { plans } = await filed({ evidence: [{ ...plan(), validUntil: undefined }] });
+    expect(await plans()).toMatchObject([{ validUntil: nextDay(baselineWindow(today()).latest) }]);
   });
 
   test('is rejected once outdated, until the mistaken entry is retracted', async () => {

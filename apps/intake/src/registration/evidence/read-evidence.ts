@@ -100,7 +100,9 @@ function endOf(
   at: string,
   context: EvidenceContext,
 ): string | null | undefined {
-  const usual = kind === 'EV-22' ? context.latestTravel : usualEnd(kind, validFrom);
+  // Evidence expires at midnight UTC. West of Greenwich, the evening of the last travel date comes after that.
+  const afterTravel = context.latestTravel === null ? null : addDays(context.latestTravel, 1);
+  const usual = kind === 'EV-22' ? afterTravel : usualEnd(kind, validFrom);
   const { validDays } = EVIDENCE_KINDS[kind];
   if (given === undefined) {
     // The last day of travel may have passed before a plan was made.

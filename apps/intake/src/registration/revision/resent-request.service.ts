@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { dayOf } from '@safeguard/contracts';
+import { dayOf, nextDay } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, FieldProblem } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -122,7 +122,10 @@ async function needsNewPlan(tx: Tx, { returnId, file, patch }: Change, originals
   });
   if (ends.length === 0) return false;
   // An end that is left out follows the window, which may be shorter by now.
-  const isCorrected = ends.some(({ sent, kept }) => sent > kept || (sent < kept && sent !== file.travelWindow?.latest));
+  const latest = file.travelWindow?.latest;
+  const isCorrected = ends.some(({ sent, kept }) =>
+    latest !== undefined && (sent === latest || sent === nextDay(latest)) ? kept < latest : sent !== kept,
+  );
   return isCorrected || (await unplannedStops(tx, returnId)).some(isAtRisk);
 }
 

@@ -7,8 +7,8 @@ import type { ActDetails } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
-import { journeysOf } from '../journey/journey.queries.js';
-import type { StoredJourney } from '../journey/journey.queries.js';
+import { JourneyService } from '../journey/journey.service.js';
+import type { TakenJourney } from '../journey/journey.service.js';
 import { partnersToCall, receptionOf } from './receivers.js';
 import type { AboutJourneyDto, PartnerCallDto, ReceiverAnswerDto } from './reception.dto.js';
 import { ReceptionService } from './reception.service.js';
@@ -24,8 +24,8 @@ interface Answering {
 
 const invalid = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
-async function journeyAsRead(tx: Tx, { returnId }: CaseSnapshot, { journeyId, version }: AboutJourneyDto): Promise<StoredJourney> {
-  const journey = (await journeysOf(tx, returnId)).find((each) => each.journeyId === journeyId.toLowerCase());
+function journeyAsRead(journeys: readonly TakenJourney[], { journeyId, version }: AboutJourneyDto): TakenJourney {
+  const journey = journeys.find((each) => each.journeyId === journeyId.toLowerCase());
   if (journey?.version !== version)
     throw new Problem('version-changed', 412, 'The journey has changed since you read it. Reload it and try again.');
   return journey;
@@ -37,6 +37,7 @@ export class PartnerAnswersService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
+    private readonly journeys: JourneyService,
     private readonly reception: ReceptionService,
   ) {}
 
@@ -46,9 +47,8 @@ export class PartnerAnswersService {
     return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
       const lead = standing.confirmations.find((each) => each.lead && each.organisation === caller.organisation);
       if (lead === undefined) throw new Problem('not-leading', 403, 'Only the lead partner can accept another receiver.');
-      const journey = await journeyAsRead(tx, standing, dto);
-      if (journey.otherReceiverSince === null)
-        throw invalid('#/journeyId', 'other-receiver', 'must be a journey that names another receiver');
+      const journey = journeyAsRead(await this.journeys.takenBy(tx, standing.returnId), dto);
+      if (!journey.hasOtherReceiver) throw invalid('#/journeyId', 'other-receiver', 'must be a journey that names another receiver');
       const actId = await this.recordAnswer(tx, standing, journey, dto.answer, { caller, right, confirmationId: lead.confirmationId });
       await this.reception.alertWhileUnaccepted(tx, [standing], journey.journeyId, now);
       return { result: { actId } };
@@ -65,8 +65,8 @@ export class PartnerAnswersService {
       if (partner === undefined)
         throw invalid('#/partnerId', 'partner-to-call', 'must be the lead or receiving partner, and have no account');
       if (result === 'passed-on' && spokeTo == null) throw invalid('#/spokeTo', 'required', 'must say who took the call');
-      const journey = await journeyAsRead(tx, standing, dto);
-      if (receiver != null && (result !== 'passed-on' || !partner.lead || journey.otherReceiverSince === null))
+      const journey = journeyAsRead(await this.journeys.takenBy(tx, standing.returnId), dto);
+      if (receiver != null && (result !== 'passed-on' || !partner.lead || !journey.hasOtherReceiver))
         throw invalid(
           '#/receiver',
           'other-receiver',
@@ -94,7 +94,7 @@ export class PartnerAnswersService {
   private async recordAnswer(
     tx: Tx,
     standing: CaseSnapshot,
-    { journeyId, version }: StoredJourney,
+    { journeyId, version }: TakenJourney,
     answer: ReceiverAnswerDto['answer'],
     { confirmationId, ...act }: Answering,
   ): Promise<string> {

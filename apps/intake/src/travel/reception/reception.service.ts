@@ -7,7 +7,7 @@ import type { Tx } from '@safeguard/persistence';
 import { cleared, raised, subjectOf } from '../../case/act/alert-messages.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
-import { journeysOf } from '../journey/journey.queries.js';
+import { JourneyService } from '../journey/journey.service.js';
 import { receptionOf } from './receivers.js';
 import type { ConfirmingPartner, DirectoryEntry, ReceiverState, Reception } from './receivers.js';
 import { confirmingPartners, partnerMayKnow, receiverState } from './reception.queries.js';
@@ -20,6 +20,7 @@ const UNLISTED: DirectoryEntry = { name: null, phone: null };
 export class ReceptionService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly journeys: JourneyService,
     private readonly client: RabbitMqClient,
     private readonly outbox: Outbox,
   ) {}
@@ -54,7 +55,7 @@ export class ReceptionService {
   /** AL-61 follows the answer about a journey's other receiver. The lead partner is asked only while it can read the handover. */
   async alertWhileUnaccepted(tx: Tx, standings: readonly CaseSnapshot[], journeyId: string, at: Date): Promise<void> {
     for (const standing of standings) {
-      const isBooked = (await journeysOf(tx, standing.returnId)).some((journey) => journey.journeyId === journeyId);
+      const isBooked = (await this.journeys.takenBy(tx, standing.returnId)).some((journey) => journey.journeyId === journeyId);
       const state = isBooked ? await receiverState(tx, standing.returnId, journeyId) : null;
       const lead = standing.confirmations.find((each) => each.lead && !standing.partnersByLiaison.includes(each.organisation));
       const mayAsk = lead !== undefined && deriveState(standing, at).state === 'approved';
