@@ -24,9 +24,11 @@ export const IDENTITY = {
   names: [{ kind: 'known-as', full: 'Invented Person' }],
   contact: { phones: ['+1 555 0199'], safeWay: 'Message, never call.' },
 };
+/** The birthday varies too, because the same one in the next year would match as a mistyped year. */
+export const birthDateIn = (year: number): string => `${String(year)}-02-${String(10 + (year % 19))}`;
 export const somebody = () => ({
   ...IDENTITY,
-  birthDate: `${String((born -= 1))}-02-03`,
+  birthDate: birthDateIn((born -= 1)),
   numbers: [{ kind: 'passport', number: `X 000 ${String(born)}` }],
 });
 

@@ -3,6 +3,7 @@ import { SIGNED, until } from '@safeguard/testing';
 import { APPROVE } from '../../../test/acting-intake.js';
 import { addPerson, dayFromNow } from '../../../test/case-file.js';
 import {
+  birthDateIn,
   born,
   IDENTITY,
   intake,
@@ -131,7 +132,7 @@ describe('a refusal on a linked case', () => {
     expect(JSON.stringify(toldToDelete(file))).not.toContain(other.caseRef);
   });
 
-  const herAgain = () => [{ role: 'principal', identity: { ...IDENTITY, birthDate: `${String(born)}-02-03` } }];
+  const herAgain = () => [{ role: 'principal', identity: { ...IDENTITY, birthDate: birthDateIn(born) } }];
 
   async function inTheSouth(given: object): Promise<Pick<Registered, 'caseRef' | 'principal'>> {
     const { caseRef, persons } = (await intake.post('oskar.officer', '/api/returns', given)).body;
