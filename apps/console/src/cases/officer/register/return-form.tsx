@@ -7,7 +7,7 @@ import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useCountries } from '../../../shared/ui/countries.js';
 import { useKeptOver } from '../../../shared/ui/merged-form-state.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
-import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
+import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { SearchedSelect } from '../../../shared/ui/searched-select.js';
 import { NewDatesWarning } from '../../journey/dates-warning.js';
 import { Companions } from './companions.js';
@@ -108,12 +108,7 @@ export function ReturnForm({ name, initial, error, isSending, register, keep }: 
     to(typed).then(forget, () => undefined); // shown below
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        send(register);
-      }}
-    >
+    <CheckedForm error={error} onSubmit={() => send(register)}>
       <Stack>
         <Text>{t('register.explained')}</Text>
         <Fieldset legend={t('register.person')}>
@@ -155,7 +150,6 @@ export function ReturnForm({ name, initial, error, isSending, register, keep }: 
             <TextInput {...field('number', '#/externalReferences/0/number')} />
           </SimpleGrid>
         </Fieldset>
-        {error !== null && error !== undefined && <ProblemNotice error={error} isWrite />}
         <Group>
           <Button type="submit" loading={isSending}>
             {t('register.send')}
@@ -165,6 +159,6 @@ export function ReturnForm({ name, initial, error, isSending, register, keep }: 
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
