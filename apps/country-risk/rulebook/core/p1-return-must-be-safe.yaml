@@ -9,7 +9,7 @@ safeguards:
     explanation: >-
       Nobody may be sent, or helped to go, where there are substantial grounds to believe that serious harm awaits. The rule is absolute: no interest weighs against it and no consent repairs it.
     remedy: >-
-      An individual risk assessment (EV-01) that finds no real risk. If it finds one: refuse, and look for protection (N-09).
+      An individual risk assessment (EV-01) must examine whether there is a real risk. If there is, refuse the return and refer the person for protection (N-09).
     effect: absolute-bar
     lift: none
     applies: true
@@ -136,7 +136,7 @@ safeguards:
     explanation: >-
       Trafficked people are prosecuted abroad for prostitution, illegal exit, false papers or same-sex acts that they were forced into.
     remedy: >-
-      A lawyer who knows the law of the destination finds no such risk (EV-05).
+      A lawyer who knows the law of the destination must examine the risk (EV-05). The return cannot be approved while it exists.
     effect: blocks
     lift: none
     applies: maybe(f.criminalisationRisk)

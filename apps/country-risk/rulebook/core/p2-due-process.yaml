@@ -150,7 +150,7 @@ safeguards:
     explanation: >-
       Agreement given behind bars or under pressure is not free, and people in detention rarely say so to their guards. Having to stay at a border site or in a transit zone counts as detention. With signs of coercion, the return counts as enforced.
     remedy: >-
-      Counselling alone and outside detention staff that finds no sign of coercion (EV-13).
+      Independent counselling in private, without detention staff, must examine whether the choice is free (EV-13). Coercion prevents approval.
     effect: blocks
     lift: none
     applies: maybe(f.coercionSigns) || maybe(f.detained)
