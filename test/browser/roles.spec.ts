@@ -2,7 +2,7 @@ import { FULL_RUN } from '@safeguard/testing';
 import { ConsoleInBrowser } from './browser.js';
 import { accessibilityChecks } from './roles/accessibility.js';
 import { analystJourneys } from './roles/analyst.js';
-import { barredForTwoDaysJourney, barredReturnJourneys } from './roles/barred-return.js';
+import { barredReturnJourneys } from './roles/barred-return.js';
 import { participantJourneys } from './roles/case-participants.js';
 import { firstResponderJourneys } from './roles/first-responder.js';
 import { importJourneys } from './roles/imports.js';
@@ -49,5 +49,3 @@ describe('imports', () => importJourneys(scene));
 describe('analysts', () => analystJourneys(scene));
 describe('notices', () => noticeJourneys(scene));
 describe('accessibility', () => accessibilityChecks(scene));
-// Last: the browser's clock cannot follow the system's.
-describe('a barred return, two days later', () => barredForTwoDaysJourney(scene));

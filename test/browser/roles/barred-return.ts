@@ -1,6 +1,5 @@
-import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, changedByTwo, dayFrom, inState, registered, somebody } from '../../e2e/cases.js';
+import { baselineCase, caseOf, dayFrom, inState, registered, somebody } from '../../e2e/cases.js';
 import type { Mesh } from '../../e2e/mesh.js';
 import { show } from '../browser.js';
 import { nextStep, openTab } from '../case-tabs.js';
@@ -14,7 +13,7 @@ const PROHIBITED = 'This return is prohibited: real risk of serious harm';
 const TO_NIGERIA = { destinationCountry: 'NG', destinationRegion: 'NG-ED', nationalities: ['NG'], languages: ['en'] };
 
 /** A mother and her child, registered for a forced return to Nigeria. Nothing is assessed yet. */
-async function motherAndChild(mesh: Mesh, identificationStatus = 'confirmed'): Promise<string> {
+export async function motherAndChild(mesh: Mesh, identificationStatus = 'confirmed'): Promise<string> {
   const caseRef = await registered(mesh, {
     facts: { ...TO_NIGERIA, returnBasis: 'forced', gender: 'feminine', identificationStatus },
     persons: [
@@ -28,7 +27,7 @@ async function motherAndChild(mesh: Mesh, identificationStatus = 'confirmed'): P
 }
 
 /** Fills in the risk assessment with threats, a debt and a real risk of serious harm, and follows to the outcome page. */
-async function recordsRealRisk(consoles: Scene['consoles'], caseRef: string, isChecked = false): Promise<Caseworker> {
+export async function recordsRealRisk(consoles: Scene['consoles'], caseRef: string, isChecked = false): Promise<Caseworker> {
   const officer = new Caseworker(consoles.mesh, await consoles.at('olga.officer', `/returns/${caseRef}/tasks/risk`));
   const { page } = officer;
   for (const fact of ['threatsReceived', 'debtOutstanding']) await officer.click(page.getByLabel(saying(`facts:${fact}`)));
@@ -147,41 +146,4 @@ export function barredReturnJourneys(scene: () => Scene): void {
     await nextStep(page).getByText('Next task: Region of return').waitFor();
     await checkStep(page, 'last-task');
   });
-}
-
-/** This journey moves the clock of the whole system. */
-export function barredForTwoDaysJourney(scene: () => Scene): void {
-  test('a return left barred for two days causes no mail or alert to a partner, and none lists its request', async () => {
-    const { consoles } = scene();
-    const { mesh } = consoles;
-    const { items: partners } = (await mesh.get('otto.operator', '/api/partners')).body;
-    const inNigeria = partners.find(({ organisation }) => organisation === 'ngo-lighthouse');
-    await changedByTwo(mesh, inNigeria, { contactEmail: 'desk@lighthouse.example' });
-    const [barred, unbarred] = [await motherAndChild(mesh), await motherAndChild(mesh)];
-    await recordsRealRisk(consoles, barred);
-    const requestOf = async (caseRef: string) =>
-      (await mesh.get('olga.officer', `/api/support-requests?caseRef=${caseRef}&current=true`)).body.items[0];
-    const { number } = await until(async () => {
-      const request = await requestOf(barred);
-      return request?.paused === true && request;
-    });
-    await consoles.leaveAll();
-    await mesh.advance({ days: 2 });
-
-    // The same case without the bar shows that the request would have been sent by now.
-    const sent = (await requestOf(unbarred)).number;
-    const mailsAbout = (request: string) => mesh.mail.mails.filter(({ subject, text }) => `${subject} ${text}`.includes(request));
-    await until(() => mailsAbout(sent).length > 0, 60_000);
-    expect(mailsAbout(number)).toEqual([]);
-    const listedFor = async (user: DemoUserName): Promise<string[]> => {
-      const { items, nextCursor } = (await mesh.get(user, '/api/support-requests?limit=200')).body;
-      expect(nextCursor).toBeUndefined();
-      return items.map((request) => request.number);
-    };
-    expect(await listedFor('celia.coordinator')).toContain(sent);
-    for (const user of ['celia.coordinator', 'carla.coordinator', 'hana.coordinator', 'leo.liaison'] as const)
-      expect(await listedFor(user)).not.toContain(number);
-    const alerts = `SELECT code FROM alert WHERE case_ref = $1 AND audience::text LIKE '%partner-%'`;
-    expect(await mesh.rows('notification', alerts, [barred])).toEqual([]);
-  }, 180_000);
 }
