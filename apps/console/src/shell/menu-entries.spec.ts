@@ -1,4 +1,4 @@
-import { ROLES } from '@safeguard/contracts';
+import { ROLES } from '@safeguard/vocabulary/process';
 import { AREAS } from '../areas.js';
 import { homeOf, openTo } from '../shared/app/area.js';
 import { menuOf } from './menu-entries.js';

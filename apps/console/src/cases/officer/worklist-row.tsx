@@ -33,7 +33,7 @@ interface Cell {
 
 /** What holds the case up, in a few words. */
 function detailsOf({ row, words: { t, titleOf } }: Cell): string {
-  const { state, reasons, progress, nextStep } = row;
+  const { state, reasons, progress, nextStep, turnOf } = row;
   if (nextStep?.action === 'refuse') return t('worklist.prohibited');
   if (isBeingAssessed(row) || nextStep?.action === 'task') return t('worklist.tasks', { done: progress.done, total: progress.total });
   if (state === 'ready-for-decision' && reasons.includes('T-09')) return t('worklist.cooling-off');
@@ -41,7 +41,9 @@ function detailsOf({ row, words: { t, titleOf } }: Cell): string {
   if (reasons.includes('G-08')) return t('worklist.stopped');
   if (reasons.includes('G-07')) return t('worklist.objection');
   const open = reasons.filter((code) => code.startsWith('SG-'));
-  return open.length > MOST_NAMED ? t('safeguards.title', { count: open.length }) : open.map((code) => titleOf(code)).join(comma());
+  // The title of a check that an analyst has yet to make, such as "Return moratorium", would read as a finding.
+  const isCounted = open.length > MOST_NAMED || (turnOf === 'analyst' && open.length > 0);
+  return isCounted ? t('safeguards.title', { count: open.length }) : open.map((code) => titleOf(code)).join(comma());
 }
 
 function stepOf({ row: { nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
