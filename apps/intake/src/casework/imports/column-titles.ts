@@ -14,7 +14,7 @@ export const COLUMNS_BY_NAME: ReadonlyMap<string, Column> = new Map(
   [...STANDARD_COLUMNS, ...REGISTER_COLUMNS].map((column) => [column.name, column]),
 );
 
-/** Rows that release b92099ab imported are recognised again by these columns alone, so this list must not grow (see `row-identity.ts`). */
+/** Rows that release 0.1.0 imported are recognised again by these columns alone, so this list must not grow (see `row-identity.ts`). */
 const BY_STANDARD_NAME = new Map(
   STANDARD_COLUMNS.flatMap((column) => [column.name, ...(column.aliases ?? [])].map((name) => [textKey(name), column] as const)),
 );

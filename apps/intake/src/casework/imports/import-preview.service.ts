@@ -61,7 +61,7 @@ interface ReadRow extends StagedRow, KeyedRow {
 interface Reading {
   readonly batch: ImportRow[];
   readonly seen: Map<string, number>;
-  /** The same for rows as release b92099ab read them. */
+  /** The same for rows as release 0.1.0 read them. */
   readonly seenReleased: Map<string, number>;
   readonly warnings: string[];
   readonly rowWarnings: RowWarnings;

@@ -743,7 +743,7 @@ describe('column mapping', () => {
   });
 });
 
-test('rows that release b92099ab imported are found again, although more of them is read now', async () => {
+test('rows that release 0.1.0 imported are found again, although more of them is read now', async () => {
   // That release read neither "Aktenzeichen" nor number formats, and filed a row under the digest of its sorted cells.
   const digestOf = (cells: string[][]): string =>
     intake.app.get(IdentityVault).keyedDigests('authority-north')(JSON.stringify(cells)).slice(0, 40);

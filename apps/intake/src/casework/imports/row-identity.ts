@@ -5,7 +5,7 @@ import type { Header } from './import-columns.js';
 import { mapped } from './read-row.js';
 
 /**
- * A row as release b92099ab read it: only the standards' own columns, without number formats or merged cells. Cases that it imported are
+ * A row as release 0.1.0 read it: only the standards' own columns, without number formats or merged cells. Cases that it imported are
  * on file under the digest of this text, and must be found again.
  */
 export interface ReleasedRow {

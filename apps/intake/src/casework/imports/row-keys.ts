@@ -9,7 +9,7 @@ export interface RowKey {
 
 export const keyText = ({ system, number }: RowKey): string => `${system}\n${number}`;
 
-/** Where release b92099ab would have filed a row. */
+/** Where release 0.1.0 would have filed a row. */
 type ReleasedKey = RowKey & Pick<ReleasedRow, 'tellsWho' | 'isPartial'> & { readonly rowDigest: string };
 
 export interface KeyedRow extends RowKey {
@@ -50,7 +50,7 @@ export interface Match {
   readonly isSame: boolean;
   /** Null if no import made the case. */
   readonly rowDigest: string | null;
-  /** Set where the case was imported by release b92099ab. */
+  /** Set where the case was imported by release 0.1.0. */
   readonly before?: ReleasedKey;
 }
 

@@ -9,7 +9,7 @@ export interface SearchToken extends Omit<Compound, 'text'> {
   readonly token: number;
 }
 
-/** The encrypted token of a corrected value. Release `b92099ab` wrote `undated` for `tentative`. */
+/** The encrypted token of a corrected value. Release 0.1.0 wrote `undated` for `tentative`. */
 export type StoredToken = Omit<SearchToken, 'tentative'> & { readonly tentative?: boolean; readonly undated?: boolean };
 
 /** What a person can be found by, as text that only its keyed digest leaves. */
