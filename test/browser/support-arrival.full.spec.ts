@@ -215,7 +215,8 @@ describe('arrival and follow-up', () => {
     await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
     await until(async () => {
       // Back in the network, a list that is some seconds old is fetched anew.
-      await page.evaluate("dispatchEvent(new Event('offline')); dispatchEvent(new Event('online'))");
+      await page.context().setOffline(true);
+      await page.context().setOffline(false);
       return page.getByText(/^This visit can be reported from/).isHidden();
     }, 60_000);
     await page.getByLabel('Safe', { exact: true }).check();
