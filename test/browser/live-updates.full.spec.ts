@@ -323,7 +323,7 @@ describe('what an open page shows', () => {
       await fail('**/api/risk-reviews/*/ways');
       await show(page, `/returns/${caseRef}/report`);
       await said('protection:legal.unreadable').waitFor();
-      const confirmedHelp = page.getByText(/: confirmed$/);
+      const confirmedHelp = page.getByRole('table').getByText('Confirmed', { exact: true });
       expect(await page.getByRole('region', { name: saying('papers:support') }).innerText()).toContain('confirmation not verified');
       await show(page, `/returns/${caseRef}`);
       await said('case:stop.unreadable').waitFor();

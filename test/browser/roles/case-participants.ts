@@ -89,11 +89,12 @@ export function participantJourneys(scene: () => Scene): void {
     const declined = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${other}/service-choices`, declined, 1)).status).toBe(200);
     await openTab(page, 'support');
-    for (const reader of [page, await consoles.at('olga.officer', `/returns/${other}/report`)])
-      await reader
-        .getByRole('listitem')
-        .filter({ hasText: /^Legal aid at the destination: declined by the person$/ })
-        .waitFor();
+    await page.getByRole('row', { name: 'Legal aid at the destination Declined by the person' }).waitFor();
+    const report = await consoles.at('olga.officer', `/returns/${other}/report`);
+    await report
+      .getByRole('listitem')
+      .filter({ hasText: /^Legal aid at the destination: declined by the person$/ })
+      .waitFor();
     await openTab(page, 'overview');
     // What others do to the case she has open is told to her, and to nobody who was not let into it.
     await stops(await consoles.at('mona.monitor', `/returns/${other}`));

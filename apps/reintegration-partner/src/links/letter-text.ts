@@ -1,7 +1,6 @@
 import { directionOf, html, mailed } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
-import type { LetterNews } from '../support/support-request/letter.queries.js';
-import type { LetterKind } from '../support/support-request/support-case.js';
+import type { LetterKind, LetterNews } from '../support/support-request/support-case.js';
 import { meets } from '../support/support-request/offer-view.js';
 import type { PartnerView } from '../support/support-request/offer-view.js';
 import type { Journey } from './journey.js';

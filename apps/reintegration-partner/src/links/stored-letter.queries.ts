@@ -1,9 +1,8 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Alarming } from '../support/arrival/arrival-condition.js';
-import type { LetterNews } from '../support/support-request/letter.queries.js';
 import { GOES_ON, HELD } from '../support/support-request/support-case.js';
-import type { LetterKind } from '../support/support-request/support-case.js';
+import type { LetterKind, LetterNews } from '../support/support-request/support-case.js';
 import type { Journey } from './journey.js';
 
 export interface LetterOnRecord {

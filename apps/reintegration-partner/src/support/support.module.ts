@@ -36,7 +36,7 @@ import { MovedDatesService } from './support-request/moved-dates.service.js';
 import { NewAddressService } from './support-request/new-address.service.js';
 import { ReaffirmationService } from './support-request/reaffirmation.service.js';
 import { BookedArrivalService } from './arrival-time/booked-arrival.service.js';
-import { PauseService } from './pause/pause.service.js';
+import { PauseService } from './support-request/pause.service.js';
 import { SendingService } from './support-request/sending.service.js';
 import { SupportCaseService } from './support-request/support-case.service.js';
 import { SupportOutbox } from './support-request/support-outbox.service.js';

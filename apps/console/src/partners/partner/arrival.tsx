@@ -23,7 +23,7 @@ const ANSWERS = [
 type Answer = (typeof ANSWERS)[number];
 
 /** Shown at once. The other answers are one tap further. */
-const USUAL: readonly Answer['name'][] = ['safe', 'somebody-missing', 'not-met'];
+const USUAL: ReadonlySet<unknown> = new Set<Answer['name']>(['safe', 'somebody-missing', 'not-met']);
 
 /** Of a child these answers say whether its guardian has it. */
 const OF_CHILD: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-guardian' | 'concern-no-guardian'>> = {
@@ -91,12 +91,11 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
       {t(isUnconfirmed ? 'arrival.unconfirmed' : 'arrival.recorded')}
     </Alert>
   );
-  const buttons = (areUsual: boolean) =>
-    ANSWERS.filter(({ name }) => (isOffered[name] ?? true) && USUAL.includes(name) === areUsual).map((answer) => (
-      <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
-        {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
-      </Button>
-    ));
+  const buttons = ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
+    <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
+      {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
+    </Button>
+  ));
   // Whom nobody met may be there after all.
   if (expectedAt === null && !isCalledOff) return recorded;
   return (
@@ -131,9 +130,9 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
                 {t('arrival.earlier')}
               </Button>
             )}
-            {buttons(true)}
+            {buttons.filter(({ key }) => USUAL.has(key))}
             <Folded title={t('arrival.other')} when>
-              {buttons(false)}
+              {buttons.filter(({ key }) => !USUAL.has(key))}
             </Folded>
           </Stack>
         )}

@@ -9,7 +9,7 @@ import { recordAnswer } from '../confirmation/answer-record.service.js';
 import { askedCase, caseOfRequest, neverAsked } from '../confirmation/requested-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
-import { SupportCaseService } from '../support-request/support-case.service.js';
+import { requestPaused, SupportCaseService } from '../support-request/support-case.service.js';
 import { isAskedByLiaison, isLeading } from '../support-request/support-case.js';
 import type { ConfirmationRow, SupportCase } from '../support-request/support-case.js';
 import {
@@ -23,7 +23,6 @@ import {
   hourToldOf,
   supportConfirmed,
 } from '../support-request/support-messages.js';
-import { requestPaused } from '../support-request/request-paused.js';
 import type { ArrivalHourView, HourAnswerDto } from './arrival-time.dto.js';
 import { conditionsOfOthers, isAnyNew, isAskedOf, isConditional } from './arrival-time.js';
 import {

@@ -9,8 +9,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
-import { requestPaused } from '../support-request/request-paused.js';
-import { SupportCaseService } from '../support-request/support-case.service.js';
+import { requestPaused, SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import {

@@ -14,7 +14,7 @@ import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 import { TracingEndService } from '../support-request/tracing-end.service.js';
 import { ReaffirmationService } from '../support-request/reaffirmation.service.js';
-import { PauseService } from '../pause/pause.service.js';
+import { PauseService } from '../support-request/pause.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import { newestOfEachCase } from './newest-of-each-case.js';
 

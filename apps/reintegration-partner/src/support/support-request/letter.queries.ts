@@ -1,12 +1,9 @@
 import { LetterDue, messageOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { HELD } from './support-case.js';
-import type { LetterKind } from './support-case.js';
+import type { LetterKind, LetterNews } from './support-case.js';
 
 export const letterDue = (letterId: string): LetterDue => messageOf(LetterDue, { letterId });
-
-/** What a letter reports besides the state of the request. */
-export type LetterNews = 'pause-ended' | 'arrival-time';
 
 export interface LetterOptions {
   /** Written also during a pause. It then says only that the request is paused. */

@@ -3,6 +3,7 @@ import { dayOf } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { Problem } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { lastingObstacles, promiseObstacles } from '../../matching/continued-eligibility.js';
@@ -27,6 +28,10 @@ import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } fr
 import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordApprovals, recordPhases } from './support-case.queries.js';
 import type { PhaseEvent } from './support-case.queries.js';
 import { attentionCleared, noteKey, silenceOver } from './support-messages.js';
+
+/** The same for every cause, and for whoever asks. */
+export const requestPaused = (): Problem =>
+  new Problem('request-paused', 409, 'The support request is paused. Try again when the pause has ended.');
 
 /** A case after the answers of a batch. */
 export interface Confirmed {

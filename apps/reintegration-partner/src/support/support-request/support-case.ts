@@ -15,6 +15,9 @@ export const isClosed = (phase: CasePhase): boolean => phase === 'refused' || ph
  */
 export type LetterKind = 'offer' | 'reminder' | 'answer' | 'kept';
 
+/** What a letter reports besides the state of the request. */
+export type LetterNews = 'pause-ended' | 'arrival-time';
+
 export interface OfferRow extends OfferOnRecord {
   readonly organisation: string;
   readonly placeId: string;

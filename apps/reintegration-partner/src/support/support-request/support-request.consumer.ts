@@ -4,7 +4,7 @@ import { ReturnRevised, ReturnStatusChanged, ReturnSubmitted, ReturnSupportCheck
 import type { ReturnState } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
-import { PauseService } from '../pause/pause.service.js';
+import { PauseService } from './pause.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import { IntakeFactsService } from './intake-facts.service.js';
 import { SendingService } from './sending.service.js';

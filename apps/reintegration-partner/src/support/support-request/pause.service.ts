@@ -5,19 +5,12 @@ import { Clock } from '@safeguard/platform';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { BookedArrivalService } from '../arrival-time/booked-arrival.service.js';
-import { CaseEffectsService } from '../support-request/case-effects.service.js';
-import {
-  extendReaffirmations,
-  pauseOffers,
-  recordChecks,
-  releasableOffers,
-  releaseOffers,
-  resumeOffers,
-} from '../support-request/pause.queries.js';
-import type { PauseCheck, ResumedOffer } from '../support-request/pause.queries.js';
-import { ReaffirmationService } from '../support-request/reaffirmation.service.js';
-import { SupportCaseService } from '../support-request/support-case.service.js';
-import { silenceOver } from '../support-request/support-messages.js';
+import { CaseEffectsService } from './case-effects.service.js';
+import { extendReaffirmations, pauseOffers, recordChecks, releasableOffers, releaseOffers, resumeOffers } from './pause.queries.js';
+import type { PauseCheck, ResumedOffer } from './pause.queries.js';
+import { ReaffirmationService } from './reaffirmation.service.js';
+import { SupportCaseService } from './support-case.service.js';
+import { silenceOver } from './support-messages.js';
 
 const idsOf = (offers: readonly { readonly offerId: string }[]): string[] => offers.map(({ offerId }) => offerId);
 
