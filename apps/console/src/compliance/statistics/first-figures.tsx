@@ -1,5 +1,5 @@
 import { Anchor, Paper, Stack, Text, Title } from '@mantine/core';
-import { use } from 'react';
+import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { Reports } from '../../shared/app/reports.js';
@@ -18,10 +18,11 @@ export function FirstFigures({ covers }: { readonly covers: string }) {
   const { t } = useTranslation('statistics');
   const format = useFormat();
   const current = use(Reports).find(({ path }) => CURRENT.includes(path));
+  const [firstDay] = useState(() => firstDayOfNextQuarter(new Date()));
   return (
     <Paper withBorder bg="var(--shade)" p="lg" maw={720}>
       <Stack gap="xs" align="flex-start">
-        <Title order={2}>{t('first.title', { day: format.dayInWords(firstDayOfNextQuarter(new Date())) })}</Title>
+        <Title order={2}>{t('first.title', { day: format.dayInWords(firstDay) })}</Title>
         <Text>{covers}</Text>
         {current !== undefined && (
           <Anchor component={Link} href={current.path}>

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { Portions } from '@safeguard/platform';
 import { until, testNow } from '@safeguard/testing';
 import type pg from 'pg';
 import { act, approve, givenCase } from '../../../test/case-file.js';

@@ -42,7 +42,7 @@ test('filters find forced returns and children, and the counts agree', async () 
   expect(await listed('?hasChild=true')).toBe('minor mother');
   expect(await listed('?hasChild=false&returnBasis=forced')).toBe('unknown');
   const { states } = (await get('/counts?hasChild=true&returnBasis=forced')).body;
-  expect(states.reduce((sum, { count }) => sum + count, 0)).toBe(1);
+  expect(states.reduce((sum: number, { count }: { count: number }) => sum + count, 0)).toBe(1);
   expect((await get('?returnBasis=other')).status).toBe(422);
 });
 

@@ -1,6 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { AttentionRaised } from '@safeguard/contracts';
-import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REASONS } from '../../../test/acting-intake.js';
 import { approve } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';

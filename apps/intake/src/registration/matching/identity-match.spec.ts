@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { until } from '@safeguard/testing';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import { act, addPerson, approve, becomes, SARA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
