@@ -96,13 +96,13 @@ export class ReferralDecisions {
       const { keeper, disqualification = [] } = file.mechanism.description;
       answeringFor(file.mechanism, [keeper], undefined, caller.organisation);
       await refuseInvolved(act, caller);
-      const grounds = disqualification.join(', ') || 'it has none';
-      refuseFields(problemIf(!disqualification.includes(ground), 'ground', 'is-in', `must be a ground of this mechanism: ${grounds}`));
       const { status, steps } = identificationOf(file, now);
       const decision = steps.find((each) => each.step.gives !== undefined && each.status === 'positive')?.decision;
       if (decision === undefined || status === 'refused')
         throw new Problem('step-not-open', 409, 'Only a presumed or confirmed victim can be disqualified.', { obstacle: 'not-started' });
+      const grounds = disqualification.join(', ') || 'it has none';
       refuseFields(
+        problemIf(!disqualification.includes(ground), 'ground', 'is-in', `must be a ground of this mechanism: ${grounds}`),
         futureInstant('happenedAt', happenedAt, now),
         instantBefore('happenedAt', happenedAt, decision.happenedAt, 'the positive decision'),
       );
