@@ -46,6 +46,7 @@ const LOOKS: Readonly<Record<string, DemoUserName>> = {
   '/identity-matches': 'olga.officer',
   '/decision': 'olga.officer',
   '/departure': 'olga.officer',
+  '/travel': 'olga.officer',
   '/identity?purpose=safeguard-review': 'olga.officer',
   '/files': 'olga.officer',
   '/reasons': 'olga.officer',
