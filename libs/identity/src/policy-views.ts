@@ -101,6 +101,7 @@ export const PARTNER_SEES = {
     'scheduledArrivalAt',
     'hasLeft',
     'arrivalCalledOff',
+    'travelSuspended',
     'arrivalHour',
     'bookedArrival',
     'dependants',

@@ -69,15 +69,26 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
 }
 
 /** Whom the partner meets, when and how to reach them: once the return is approved and the person agreed. That it was opened is on record. */
-export default function Meeting({ caseRef }: { readonly caseRef: string }) {
+export default function Meeting({ caseRef, answersForReceiver }: { readonly caseRef: string; readonly answersForReceiver: boolean }) {
   const { t } = useTranslation('partner');
   const [isOpen, setOpen] = useState(false);
+  const extent = api.useQuery(
+    'get',
+    '/api/returns/{caseRef}/handover/extent',
+    { params: { path: { caseRef } } },
+    { enabled: answersForReceiver },
+  );
   return (
     <section aria-labelledby="meeting">
       <Title order={2} size="h4" id="meeting" mb="xs">
         {t('meeting')}
       </Title>
       <Stack>
+        {answersForReceiver && extent.data?.receiverAwaited === true && !isOpen && (
+          <Alert color="orange" role="note" title={t('meeting.answer-needed')}>
+            {t('meeting.other-receiver', { button: t('meeting.open') })}
+          </Alert>
+        )}
         <Text size="sm">{t('meeting.explained')}</Text>
         {isOpen ? (
           <Handover caseRef={caseRef} />

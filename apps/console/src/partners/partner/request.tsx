@@ -40,14 +40,23 @@ const mayHaveLeft = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
 
 const isAwaited = ({ scheduledArrivalAt }: SupportRequest): boolean => typeof scheduledArrivalAt === 'string';
 
-/** A pause, which looks the same for every cause, or the booked arrival. */
-function News({ request: { paused, state, bookedArrival } }: { readonly request: SupportRequest }) {
+const leadsBookedReturn = ({ confirmation, bookedArrival, hasLeft }: SupportRequest): boolean =>
+  confirmation?.lead === true && bookedArrival != null && hasLeft !== true;
+
+/** A pause or a suspension, each the same for every cause, or the booked arrival. */
+function News({ request: { paused, state, travelSuspended, bookedArrival } }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'answer']);
   const format = useFormat();
   if (paused)
     return (
       <Alert color="blue" role="note" title={t('answer:paused')}>
         {t(state === 'confirmed' ? 'answer:paused.confirmed' : 'answer:paused.asked')}
+      </Alert>
+    );
+  if (travelSuspended === true)
+    return (
+      <Alert color="blue" role="note">
+        {t('not-travelling')}
       </Alert>
     );
   if (bookedArrival == null) return null;
@@ -138,7 +147,7 @@ export function Screen() {
                   {request.arrivalHour?.state !== undefined && mayAnswer && (
                     <ArrivalTime request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
                   )}
-                  {isPartner && <Meeting caseRef={request.caseRef} />}
+                  {isPartner && <Meeting caseRef={request.caseRef} answersForReceiver={leadsBookedReturn(request)} />}
                 </Suspense>
               )}
               {isOfReturn(request) && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}

@@ -21839,6 +21839,7 @@ export interface components {
         HandoverExtentView: {
             extent: string | null;
             inEmergency: string[];
+            receiverAwaited: boolean;
         };
         HandoverView: {
             /** Format: uuid */
@@ -23035,6 +23036,7 @@ export interface components {
             scheduledArrivalAt?: string | null;
             hasLeft?: boolean;
             arrivalCalledOff?: boolean;
+            travelSuspended?: boolean;
             arrivalHour?: components["schemas"]["ArrivalHourView"] | null;
             bookedArrival?: components["schemas"]["BookedArrivalDto"] | null;
             authorityName?: string | null;

@@ -12,6 +12,8 @@ export class HandoverExtentView {
   @ApiProperty({ type: String, nullable: true }) extent!: string | null;
   /** `personRef` of those whom your emergency access would name now; nobody while none is open. */
   @ApiProperty({ type: [String], format: 'uuid' }) inEmergency!: string[];
+  /** The handover names another receiver, whom you have not yet accepted or refused. */
+  @ApiProperty() receiverAwaited!: boolean;
 }
 
 class DiversionView {

@@ -57,7 +57,7 @@ test('shows the leading partner name and contact after approval, and audits it',
     expect(JSON.stringify(open.body)).not.toContain(secret);
   // Asking whether it may still be shown is no access.
   const extentNow = async () => (await extent('casper.caseworker', file)).body;
-  expect(await extentNow()).toEqual({ extent: open.body.extent, inEmergency: [] });
+  expect(await extentNow()).toEqual({ extent: open.body.extent, inEmergency: [], receiverAwaited: false });
   expect(await accesses(file)).toEqual(['handover-closed', 'read']);
   await say(file, 'CN-04', true);
   const withHistory = await extentNow();
@@ -72,7 +72,7 @@ test('shows the leading partner name and contact after approval, and audits it',
 
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Wait.' }, {});
   expect((await read('carla.coordinator', file)).body).toMatchObject({ reasons: ['not-approved'] });
-  expect(await extentNow()).toEqual({ extent: null, inEmergency: [] });
+  expect(await extentNow()).toEqual({ extent: null, inEmergency: [], receiverAwaited: false });
 });
 
 test('refuses everybody but the leading partner', async () => {
@@ -86,7 +86,7 @@ test('refuses everybody but the leading partner', async () => {
     [file.returnId],
   );
   expect((await read('celia.coordinator', file)).body).toMatchObject({ type: '/problems/not-leading' });
-  expect((await extent('celia.coordinator', file)).body).toEqual({ extent: null, inEmergency: [] });
+  expect((await extent('celia.coordinator', file)).body).toEqual({ extent: null, inEmergency: [], receiverAwaited: false });
   for (const user of ['olga.officer', 'mona.monitor', 'leo.liaison', 'otto.operator'] as const)
     expect((await read(user, file)).status).toBe(403);
 });

@@ -108,14 +108,19 @@ export class HandoverService {
   }
 
   /** What `read` would hand over now, null for nothing, and whom an emergency would name. Opens no name. `not-found` 404. */
-  extent(caller: Caller, caseRef: string): Promise<{ readonly extent: string | null; readonly inEmergency: string[] }> {
+  extent(
+    caller: Caller,
+    caseRef: string,
+  ): Promise<{ readonly extent: string | null; readonly inEmergency: string[]; readonly receiverAwaited: boolean }> {
     return this.transactions.run(caller, async (tx) => {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
       const isOpen = this.refusal(file, state) === null;
+      const handed = isOpen ? await this.extentOf(tx, file, returnId, await handedDeparture(tx, returnId)) : null;
       return {
-        extent: isOpen ? (await this.extentOf(tx, file, returnId, await handedDeparture(tx, returnId))).extent : null,
+        extent: handed?.extent ?? null,
+        receiverAwaited: handed?.otherReceivers.some((each) => each.state === 'awaited') ?? false,
         inEmergency: await namedInEmergency(tx, returnId),
       };
     });

@@ -78,7 +78,11 @@ test('another receiver with a reason holds the departure until the lead partner 
     [{ journeyId: first.journeyId, state: 'awaited' }],
     EXPLAINED,
   ]);
+  const isAwaited = async () =>
+    (await intake.get('carla.coordinator', `/api/returns/${file.caseRef}/handover/extent`)).body.receiverAwaited;
+  expect(await isAwaited()).toBe(true);
   expect((await answer(file, first, 'accepted')).status).toBe(200);
+  expect(await isAwaited()).toBe(false);
 
   const sameReceiver = (
     await rebook(

@@ -1,8 +1,9 @@
+import { isTimeZone, localTime } from '@safeguard/contracts';
 import type { ReturnHourChanged } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { IS_LIVE } from '../support-request/support-case.js';
-import { HOUR_CONDITIONS, IS_HOUR_ASKED } from './arrival-time.js';
+import { HOUR_CONDITIONS, IS_HOUR_ASKED, isOutsideDates } from './arrival-time.js';
 
 /** The hour of arrival that is planned now. */
 export interface PlannedHour {
@@ -36,25 +37,28 @@ export interface NotedHour {
   readonly before: Date | null;
 }
 
+const localDayOf = ({ arrivesAt, timeZone }: ReturnHourChanged): string | null =>
+  timeZone != null && isTimeZone(timeZone) ? localTime(new Date(arrivesAt), timeZone).day : null;
+
 /** Under the lock of the cases: keeps the newest hour of each, in whatever order they come; answers those that were kept. */
 export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<NotedHour[]> {
   return tx.query<NotedHour[]>(
     `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before,
-           coalesce(r.first, false) AS first, r."timeZone"
+           coalesce(r.first, false) AS first, r."timeZone", r."arrivesOn"
          FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz,
-           "timeZone" text)
+           "timeZone" text, "arrivesOn" date)
          JOIN support_case c ON c.case_ref = r."caseRef" LEFT JOIN arrival_hour h ON h.case_ref = r."caseRef"
          WHERE h.changed_at IS NULL OR r.at > h.changed_at OR (r.at = h.changed_at AND h.is_first AND r.first IS NOT TRUE)),
-       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at, is_first, time_zone)
-         SELECT "caseRef", "arrivesAt", at, first, "timeZone" FROM r
+       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at, is_first, time_zone, arrives_on)
+         SELECT "caseRef", "arrivesAt", at, first, "timeZone", "arrivesOn" FROM r
          ON CONFLICT (case_ref) DO UPDATE SET arrives_at = excluded.arrives_at, changed_at = excluded.changed_at, is_first = excluded.is_first,
-           time_zone = excluded.time_zone,
+           time_zone = excluded.time_zone, arrives_on = excluded.arrives_on,
            refused = h.refused AND h.arrives_at IS NOT DISTINCT FROM excluded.arrives_at,
            told_to = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_to END,
            told_person = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_person END,
            called_back_by = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.called_back_by END)
      SELECT "caseRef", "arrivesAt", before FROM r`,
-    [JSON.stringify(changes)],
+    [JSON.stringify(changes.map((change) => Object.assign({ arrivesOn: localDayOf(change) }, change)))],
   );
 }
 
@@ -94,6 +98,7 @@ export function hoursToAsk(tx: Tx, caseRefs: readonly string[]): Promise<Unanswe
      FROM arrival_hour h JOIN support_case c USING (case_ref) JOIN confirmation k USING (case_ref)
      WHERE h.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND (${IS_HOUR_ASKED} OR h.refused)
        AND h.arrives_at IS NOT NULL AND c.phase <> 'departed' AND k.lead AND k.state = 'standing' AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
+       AND NOT (${IS_HOUR_ASKED} AND (c.phase = 'suspended' OR ${isOutsideDates('c.support_request_id')}))
        AND (h.confirmation_id IS DISTINCT FROM k.confirmation_id OR NOT (h.refused OR (h.told_to IS NOT NULL AND h.called_back_by IS NULL)))`,
     [caseRefs],
   );
@@ -108,6 +113,16 @@ export async function withConditionsOfOthers(tx: Tx, caseRefs: readonly string[]
     [caseRefs, HOUR_CONDITIONS],
   );
   return rows.map(({ caseRef }) => caseRef);
+}
+
+/** Of these cases, the arrival times that a lead partner was asked for and has not accepted. */
+export function unacceptedHours(tx: Tx, caseRefs: readonly string[]): Promise<{ confirmationId: string; arrivesAt: Date }[]> {
+  return tx.query(
+    `SELECT k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt" FROM arrival_hour h JOIN confirmation k USING (case_ref)
+     WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.lead AND k.${IS_LIVE} AND ${IS_HOUR_ASKED}
+       AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at`,
+    [caseRefs],
+  );
 }
 
 export async function noteConditionsOfOthers(tx: Tx, confirmationId: string, conditions: readonly string[]): Promise<void> {

@@ -36,6 +36,7 @@ import {
   noteConditionsOfOthers,
   noteHours,
   readHour,
+  unacceptedHours,
   withConditionsOfOthers,
   withHourAhead,
 } from './arrival-time.queries.js';
@@ -122,7 +123,16 @@ export class ArrivalTimeService {
     );
   }
 
-  /** Under the lock of the cases, for who is back: the departure had ended the question, and the journey may still be taken. */
+  /** Nobody travels while the approval is suspended, so no alert asks for an answer. Departure still needs one. */
+  async suspendQuestions(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+    const hours = caseRefs.length === 0 ? [] : await unacceptedHours(tx, caseRefs);
+    await this.outbox.add(
+      tx,
+      hours.map(({ confirmationId, arrivesAt }) => attentionCleared(hourAskedKey(confirmationId, arrivesAt), at)),
+    );
+  }
+
+  /** Under the lock of the cases: a departure or a suspension had ended the question, and the journey may still be taken. */
   async askAgain(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
     const ahead = caseRefs.length === 0 ? [] : await withHourAhead(tx, caseRefs, at);
     if (ahead.length > 0) await this.askLeads(tx, ahead, at);

@@ -27,6 +27,10 @@ export const isAskedOf = (lead: Conditions, hour: { readonly first: boolean }): 
 /** The same in SQL, of `confirmation k` and `arrival_hour h`. */
 export const IS_HOUR_ASKED = `(NOT h.is_first OR k.conditions <> '{}' OR k.others_conditions IS NOT NULL)`;
 
+/** Of `arrival_hour h`: the travel dates of this request have moved, and the journey was not rebooked. */
+export const isOutsideDates = (requestId: string): string => `EXISTS (SELECT FROM support_request dates
+  WHERE dates.support_request_id = ${requestId} AND h.arrives_on NOT BETWEEN dates.earliest AND dates.latest)`;
+
 /** On which those who do not lead have said yes, as far as it is about the hour. */
 export const conditionsOfOthers = (confirmations: readonly ConfirmationRow[]): SupportCondition[] =>
   HOUR_CONDITIONS.filter((each) =>

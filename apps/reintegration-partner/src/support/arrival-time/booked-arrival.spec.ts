@@ -1,4 +1,14 @@
-import { AttentionRaised, messageOf, ReturnDeparted, ReturnHourChanged, ReturnSupportChecked } from '@safeguard/contracts';
+import {
+  AttentionCleared,
+  AttentionRaised,
+  messageOf,
+  ReturnApproved,
+  ReturnDeparted,
+  ReturnHourChanged,
+  ReturnRevised,
+  ReturnSupportChecked,
+  ReturnSuspended,
+} from '@safeguard/contracts';
 import request from 'supertest';
 import { COORDINATOR, EIGHT, facts, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
 import { TEXTS } from '../../links/all-texts.js';
@@ -8,6 +18,7 @@ let service: PartnerHarness;
 beforeAll(async () => {
   service = await PartnerHarness.start();
   await service.watch(AttentionRaised);
+  await service.watch(AttentionCleared);
 });
 afterAll(() => service.stop());
 
@@ -52,6 +63,13 @@ async function confirmedCase(ofLighthouse: string) {
       send((of) => messageOf(ReturnHourChanged, { ...of, arrivesAt, timeZone: 'Europe/Chisinau', ...more })),
     share: (arrivalShared: boolean, supportPaused = false) =>
       send((of) => messageOf(ReturnSupportChecked, { ...of, ...about(), supportPaused, arrivalShared })),
+    suspend: () => send((of) => messageOf(ReturnSuspended, { ...of, ...about(), causes: ['G-11'] })),
+    approve: () =>
+      send((of) => messageOf(ReturnApproved, { ...of, ...about(), outcomeDigest: 'a'.repeat(64), level: 'standard' as const })),
+    move: (earliest: string, latest: string) =>
+      service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow: { earliest, latest } })),
+    read: async () => (await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).body,
+    questions: () => service.left(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.reasons.includes('new-hour')),
     remove: () => send((of) => messageOf(ReturnDeparted, { ...of, ...about(), ...removal })),
   };
 }
@@ -94,4 +112,47 @@ test('a partner that neither leads nor receives learns no time, and a pause or a
   expect(await booked(COORDINATOR)).toHaveLength(1);
   await remove();
   expect(await service.rows('SELECT FROM offer WHERE arrives_at IS NOT NULL')).toEqual([]);
+});
+
+const awaitingResponse = async () => (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items.length;
+
+test('no arrival time is asked for while the approval is suspended, and a removal still reaches the partner', async () => {
+  const { book, suspend, approve, remove, read, questions } = await confirmedCase('SV-16');
+  await book(NOON);
+  await approve();
+  expect([questions().length, await awaitingResponse()]).toEqual([1, 1]);
+
+  await suspend();
+  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === questions()[0]!.dedupeKey);
+  await book(EVENING);
+  expect(await read()).toMatchObject({ travelSuspended: true, arrivalHour: null });
+  expect([questions().length, await awaitingResponse()]).toEqual([1, 0]);
+
+  await approve();
+  expect(await read()).toMatchObject({ travelSuspended: false, arrivalHour: { state: 'asked' } });
+  expect([questions().length, await awaitingResponse()]).toEqual([2, 1]);
+
+  await suspend();
+  await newMails();
+  await remove();
+  expect(await read()).toMatchObject({ travelSuspended: false, hasLeft: true, scheduledArrivalAt: expect.any(String) });
+  expect(await newMails()).toHaveProperty('harbour');
+});
+
+test('a booking outside the current dates is neither shown nor asked for, by its local day', async () => {
+  const { book, share, suspend, approve, move, read, questions } = await confirmedCase('SV-16');
+  await share(true);
+  await book(EVENING);
+  expect(await booked(COORDINATOR)).toHaveLength(1);
+  await suspend();
+  await move('2027-03-24', '2027-03-24');
+  await approve();
+  await share(true);
+  expect(await read()).toMatchObject({ bookedArrival: null, arrivalHour: null });
+  expect([await booked(COORDINATOR), await awaitingResponse(), questions().length]).toEqual([[], 0, 1]);
+
+  const afterLocalMidnight = '2027-03-23T22:30:00.000Z';
+  await book(afterLocalMidnight);
+  expect(await read()).toMatchObject({ bookedArrival: { arrivesAt: afterLocalMidnight }, arrivalHour: { state: 'asked' } });
+  expect(questions()).toHaveLength(2);
 });

@@ -44,8 +44,10 @@ export class ReturnEventService {
     private readonly clock: Clock,
   ) {}
 
-  followApproval(tx: Tx, events: readonly ReturnEvent[], phase: 'approved' | 'suspended'): Promise<void> {
-    return this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events, isLater), phase));
+  async followApproval(tx: Tx, events: readonly ReturnEvent[], phase: 'approved' | 'suspended'): Promise<void> {
+    const changed = await this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events, isLater), phase));
+    if (phase === 'suspended') await this.hours.suspendQuestions(tx, changed, this.clock.now());
+    else await this.hours.askAgain(tx, changed, this.clock.now());
   }
 
   async follow(tx: Tx, events: readonly ReturnEvent[], phase: 'open' | 'refused' | 'withdrawn'): Promise<void> {

@@ -57,6 +57,8 @@ export interface OfferedRequest {
   /** On the way, or there. */
   readonly hasLeft: boolean;
   readonly arrivalCalledOff: boolean;
+  /** The approval is suspended. False during a pause, which looks the same for every cause. */
+  readonly travelSuspended: boolean;
   /** The booked arrival time, while this partner may know it. */
   readonly bookedAt: string | null;
   readonly bookedZone: string | null;
@@ -119,6 +121,7 @@ export interface PartnerView {
   readonly scheduledArrivalAt?: string | null;
   readonly hasLeft?: boolean;
   readonly arrivalCalledOff?: boolean;
+  readonly travelSuspended?: boolean;
   readonly arrivalHour?: ArrivalHour | null;
   readonly bookedArrival?: BookedArrival | null;
   /** Who asks; null for a host request. */
@@ -203,6 +206,7 @@ export function partnerView(offered: OfferedRequest, label: (code: ServiceCode) 
     scheduledArrivalAt: request.scheduledArrivalAt,
     hasLeft: request.hasLeft,
     arrivalCalledOff: request.arrivalCalledOff,
+    travelSuspended: request.travelSuspended,
     arrivalHour: request.arrivalHour,
     bookedArrival: bookedArrival(request, today),
     dependants: need.heads.persons - 1,

@@ -144,9 +144,14 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
 /**
  * An approval or its suspension brings nobody back and revives nothing: a restored intake sends them also where it has forgotten a
  * departure or an end. A return that really goes on is reopened, and the newest of them is kept in case it has overtaken word of that.
+ * Returns the cases whose suspension began or ended.
  */
-export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<void> {
-  await tx.query(
+export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<string[]> {
+  const before = await tx.query<{ caseRef: string; phase: CasePhase }[]>(
+    'SELECT case_ref AS "caseRef", phase FROM support_case WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE',
+    [events.map(({ caseRef }) => caseRef)],
+  );
+  const changed = await tx.query<{ caseRef: string; phase: CasePhase }[]>(
     `INSERT INTO support_case AS c (case_ref, authority, phase, approval_phase, approval_version)
      SELECT r."caseRef", r.authority, r.phase, r.phase, r.version
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, phase text, version integer)
@@ -155,9 +160,12 @@ export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Pr
      ON CONFLICT (case_ref) DO UPDATE SET
        phase = CASE WHEN c.phase IN ('open', 'approved', 'suspended') THEN excluded.phase ELSE c.phase END,
        approval_phase = excluded.approval_phase, approval_version = excluded.approval_version
-     WHERE excluded.approval_version > greatest(c.approval_version, c.event_version)`,
+     WHERE excluded.approval_version > greatest(c.approval_version, c.event_version)
+     RETURNING case_ref AS "caseRef", phase`,
     [JSON.stringify(events)],
   );
+  const wasSuspended = new Set(before.filter(({ phase }) => phase === 'suspended').map(({ caseRef }) => caseRef));
+  return changed.filter(({ caseRef, phase }) => (phase === 'suspended') !== wasSuspended.has(caseRef)).map(({ caseRef }) => caseRef);
 }
 
 export const NEED = `(jsonb_build_object('authority', r.authority, 'country', r.country, 'region', r.region,

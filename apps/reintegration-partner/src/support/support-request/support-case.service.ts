@@ -246,7 +246,7 @@ export class SupportCaseService {
     return recordPhases(tx, events);
   }
 
-  recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<void> {
+  recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<string[]> {
     return recordApprovals(tx, events);
   }
 

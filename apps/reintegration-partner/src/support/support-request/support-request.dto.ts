@@ -182,6 +182,8 @@ export class OfferedRequestDto {
   @ApiPropertyOptional() hasLeft?: boolean;
   /** This partner awaited the person, and by the record nobody comes. If it has met her, it reports the arrival all the same (AL-16). */
   @ApiPropertyOptional() arrivalCalledOff?: boolean;
+  /** Nobody travels until the return is approved again, and `arrivalHour` is null. Always false while `paused`. */
+  @ApiPropertyOptional() travelSuspended?: boolean;
   /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
   /** For the lead and the receiving partner, after approval and with the person's consent (CN-02). */

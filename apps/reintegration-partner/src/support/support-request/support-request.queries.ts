@@ -1,7 +1,7 @@
 import { NIL_UUID } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
-import { IS_HOUR_ASKED } from '../arrival-time/arrival-time.js';
+import { IS_HOUR_ASKED, isOutsideDates } from '../arrival-time/arrival-time.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
 import { DOUBT, GOES_ON, IS_LIVE, IS_PAUSED, REQUEST_NUMBER } from './support-case.js';
 import { NEED } from './support-case.queries.js';
@@ -19,6 +19,9 @@ const HOUR_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepte
   WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
   WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END`;
 
+/** Of `arrival_hour h` and `offer o`: the person has left, or nothing known rules out that they travel for this time. */
+const HOUR_APPLIES = `(NOT is_approval_suspended(o.case_ref) AND (NOT ${isOutsideDates('o.support_request_id')} OR has_departed(o.case_ref)))`;
+
 /** Of `offer o`: that partner has a promise in one of these states, or stays with somebody abroad until another partner leads. */
 const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation k
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state IN (${states}) OR ${GOES_ON}))`;
@@ -33,6 +36,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", ${REQUEST_NUMBER} A
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
     CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_departed(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
+    CASE WHEN o.pause IS NULL AND ${hasPromise(`'standing'`)} THEN is_approval_suspended(o.case_ref) ELSE false END AS "travelSuspended",
     EXISTS (SELECT FROM arrival c WHERE c.case_ref = o.case_ref AND c.partner_id = o.partner_id AND c.state = 'called-off') AS "arrivalCalledOff",
     o.funding, (SELECT coalesce(jsonb_agg(jsonb_build_object('noteId', n.offer_note_id, 'kind', n.kind, 'question', n.question,
         'coversFrom', n.covers_from, 'coversTo', n.covers_to, 'persons', n.persons, 'askedAt', n.asked_at, 'answer', n.answer)
@@ -45,6 +49,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", ${REQUEST_NUMBER} A
         'state', ${HOUR_STATE}, 'refusalId', CASE WHEN h.refused AND h.confirmation_id = k.confirmation_id THEN h.answer_id END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
+        AND ${HOUR_APPLIES}
         AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_departed(o.case_ref))) AS "arrivalHour"
   FROM offer o JOIN support_request r USING (support_request_id) 
   LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.partner_id = o.partner_id AND a.${IS_AWAITED}`;
@@ -75,7 +80,7 @@ const AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirm
 /** An hour of arrival waits for the word of whoever leads, or for its call-back; a changed one also while the person is on the way. */
 const HOUR_AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing' AND h.arrives_at IS NOT NULL
-    AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back')
+    AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back') AND ${HOUR_APPLIES}
     AND (NOT has_departed(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
 
 /** Once the person has left, the partner that awaits them finds the request under `arriving`. */
