@@ -6,6 +6,7 @@ import { api, client } from '../../shared/api/client.js';
 import { useHelpInDoubt, withDoubt } from '../case/unconfirmed-support.js';
 import { Unread, useHistoryAsNewAs } from '../case/read-marks.js';
 import { Latest, useLatest } from '../history/latest.js';
+import { withFailedCheck } from '../../shared/reasons/failed-check.js';
 import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { useKept } from '../../shared/ui/form-state.js';
@@ -42,7 +43,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   const { inDoubt } = useHelpInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
   const history = useLatest(caseRef, isOpen);
   useHistoryAsNewAs(caseRef, planned.data?.marks);
-  const causes = planned.data?.approval?.suspendedBecause ?? [];
+  const causes = withFailedCheck(planned.data?.approval?.suspendedBecause ?? []);
   const suspension = [planned.data?.since, ...causes].join(' ');
   const marks = planned.data?.marks ?? [];
   const { reasons, readMarks } = said?.suspension === suspension ? said : { reasons: '', readMarks: marks };

@@ -3,9 +3,10 @@ import { isProhibited } from '../case/bars.js';
 import { CaseVerdict, useTurn } from '../case/case-verdict.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useIsReferredForProtection } from '../case/referring.js';
+import { isWishWithdrawn } from '../case/withdrawn-wish.js';
 import { useTravelVerdict } from '../journey/travel-verdict.js';
 import { useNextTask } from '../tasks/next-task.js';
-import { useTasks } from '../tasks/tasks.js';
+import { useTaskLink, useTasks } from '../tasks/tasks.js';
 import { PLACES, stepOf } from './next-step.js';
 import type { Step } from './next-step.js';
 
@@ -16,6 +17,7 @@ export function OfficerVerdict({ planned }: { readonly planned: PlannedReturn })
   const current = useTurn(planned);
   const task = useNextTask(planned);
   const tasks = useTasks(planned);
+  const counselling = useTaskLink(caseRef)('counselling');
   const isReferred = useIsReferredForProtection(planned);
   const isApproved = current.turn.about === 'approved';
   const travel = useTravelVerdict(planned, isApproved);
@@ -23,6 +25,8 @@ export function OfficerVerdict({ planned }: { readonly planned: PlannedReturn })
   // Neither a task nor the end of a stop can remove this bar.
   if (isProhibited(planned)) return <CaseVerdict planned={planned} next={to('refuse')} />;
   if (isReferred === true) return <CaseVerdict planned={planned} next={{ ...to('notify'), sentence: t('next.referred') }} />;
+  if (isWishWithdrawn(planned))
+    return <CaseVerdict planned={planned} next={{ label: t('open-task', { task: counselling.title }), href: counselling.href }} />;
   if (travel.next !== undefined) return <CaseVerdict planned={planned} next={travel.next} />;
   // No button is better than one that changes under the pointer.
   if ((isApproved && travel.isLoading) || tasks.isLoading) return <CaseVerdict planned={planned} />;

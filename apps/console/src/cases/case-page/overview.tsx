@@ -9,7 +9,7 @@ import { Objections } from '../case/objections.js';
 import { OtherActions } from '../case/other-actions.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Responsible } from '../case/responsible.js';
-import { Stop } from '../case/stop.js';
+import { ActiveStop, NewStop } from '../case/stop.js';
 import { WaitingForAnalyst } from '../case/waiting-for-analyst.js';
 import { WhoItIs } from '../oversight/client-file.js';
 import { SupplyDocuments } from '../samples/supply-documents.js';
@@ -52,6 +52,9 @@ export function Overview({ planned, onHandedOver }: Props) {
       <OfficerVerdict planned={planned} />
       <div className="case-columns">
         <Stack>
+          <div className="case-cards stacked">
+            <ActiveStop planned={planned} />
+          </div>
           <WaitingForAnalyst planned={planned} />
           <LinkedCases planned={planned} />
           <Objections planned={planned} />
@@ -60,7 +63,7 @@ export function Overview({ planned, onHandedOver }: Props) {
           <div className="case-cards stacked">
             <ReferralCard planned={planned} />
             <Facts planned={planned} />
-            <Stop planned={planned} />
+            <NewStop planned={planned} />
           </div>
         </Stack>
         <aside className="case-details" aria-label={t('details')}>

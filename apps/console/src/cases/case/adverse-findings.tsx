@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { isAdverse, statedConcerns } from './assessment.js';
+import { isStopped } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { useSafeguardStatus } from './safeguard-status.js';
 
@@ -15,7 +16,8 @@ export function AdverseFindings({ planned }: { readonly planned: PlannedReturn }
   const safeguards = planned.openSafeguards.filter((open) => open.bar !== null || isAdverse(open));
   const documents = planned.evidence.filter(({ outcome, counts }) => outcome === 'adverse' && counts);
   const concerns = statedConcerns(planned);
-  if (safeguards.length + documents.length + concerns.length === 0) return <Text size="sm">{t('adverse.none')}</Text>;
+  if (safeguards.length + documents.length + concerns.length === 0)
+    return <Text size="sm">{t(isStopped(planned) ? 'adverse.only-stop' : 'adverse.none')}</Text>;
   return (
     <Stack gap="xs">
       {safeguards.length + documents.length > 0 && (

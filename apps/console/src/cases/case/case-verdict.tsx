@@ -5,6 +5,7 @@ import { useCauses } from '../../shared/reasons/reasons.js';
 import { SuspensionCause } from '../../shared/reasons/suspension-cause.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { TooEarlyDates } from '../journey/dates-warning.js';
+import { useTravel } from '../journey/travel.js';
 import { whenDue } from '../officer/due-on.js';
 import { useProgressText } from '../tasks/progress-text.js';
 import { showsAssessmentProgress } from './assessment.js';
@@ -14,6 +15,7 @@ import { CaseTurn } from './case-turn.js';
 import { useHelpInDoubt } from './unconfirmed-support.js';
 import { OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
+import { isWishWithdrawn } from './withdrawn-wish.js';
 
 const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
   approved: 'green',
@@ -80,6 +82,7 @@ function useVerdict(planned: PlannedReturn, alarm: Alarm | undefined): { readonl
   const { turn, progress } = planned;
   const bars = barsOf(planned);
   if (bars.length > 0) return { title: sentenceOf(bars), colour: isProhibited(planned) ? 'red' : 'yellow' };
+  if (isWishWithdrawn(planned)) return { title: t('answer.wish-withdrawn'), colour: 'red' };
   if (showsAssessmentProgress(planned)) return { title: progressText(progress), colour: 'cyan' };
   // The state knows nothing of a cooling-off, or of a no on another file.
   const state = turn.about === 'consent' && planned.state !== 'suspended' ? 'blocked' : planned.state;
@@ -107,6 +110,19 @@ function Actions({ planned, next }: Props) {
       )}
     </Group>
   );
+}
+
+/** After the arrival, the state no longer says how the person left. */
+function LeftOutside({ planned: { caseRef } }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
+  const isOutside = useTravel(caseRef).data?.events.some(({ kind }) => kind === 'depart-outside') === true;
+  return isOutside && <Text fw={600}>{t('answer.departed-outside')}</Text>;
+}
+
+function NextStep({ planned, next }: Props) {
+  const { t } = useTranslation('case');
+  if (isWishWithdrawn(planned)) return <Text>{t('turn.wish-withdrawn')}</Text>;
+  return next?.standsAlone === true ? <Text>{next.sentence}</Text> : <CaseTurn planned={planned} sentence={next?.sentence} />;
 }
 
 /** The first thing to read: whether this person may be returned, and if not, who must do what by when. */
@@ -138,7 +154,8 @@ export function CaseVerdict({ planned: read, next }: Props) {
       <Stack gap={6}>
         {showsAssessmentProgress(planned) && <Progress aria-label={title} value={(100 * progress.done) / progress.total} maw={480} />}
         <SuspendedBecause planned={planned} />
-        {next?.standsAlone === true ? <Text>{next.sentence}</Text> : <CaseTurn planned={planned} sentence={next?.sentence} />}
+        {['arrived', 'in-follow-up', 'closed'].includes(state) && <LeftOutside planned={planned} />}
+        <NextStep planned={planned} next={next} />
         {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
         {isSignerBarred && <Text>{causeOf('separation-of-duties')}</Text>}
         <Actions planned={planned} next={next} />

@@ -50,7 +50,7 @@ export function Hold({ caseRef, isHalted, isOnTheWay = false, id = 'stop', child
           {t(isOnTheWay ? 'stop.alerted' : isKnown ? 'stop.done' : 'stop.sent')}
         </Alert>
       ) : (
-        <Text mb="xs">{t(isOnTheWay ? 'stop.on-the-way' : 'stop.explained')}</Text>
+        <Text mb="xs">{t(isOnTheWay ? 'stop.on-the-way' : isHalted === true ? 'stop.again' : 'stop.explained')}</Text>
       )}
       {lost !== undefined && <WordsLost words={lost} />}
       {isOpen && (

@@ -35,7 +35,7 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
   const titleOf = (cause: string): string =>
     cause === 'stop' ? wordsOf(cause) : cause === 'person-missing' ? t('other.missing') : causeOf(cause);
   return (
-    <List size="sm" spacing="xs">
+    <List size="sm" spacing="xs" mb="xs">
       {stops.map(({ stopId, cause, stoppedAt, whose, reasons, unreadable }) => (
         <List.Item key={stopId}>
           {[titleOf(cause), format.time(stoppedAt), t(`terms:who.${whose as 'officer'}`)].join(' · ')}
@@ -58,6 +58,8 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
 /** All stops end together: that she was found must not end one that holds her next file for another reason. */
 const isOnlyMissing = ({ stops }: PlannedReturn): boolean => stops.length > 0 && stops.every(({ cause }) => cause === 'person-missing');
 
+const isOnTheWay = ({ state }: PlannedReturn): boolean => state === 'departed' || state === 'departed-outside';
+
 function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; readonly words?: 'end' | 'found' }) {
   const { caseRef, revision } = planned;
   const { t } = useTranslation('case');
@@ -76,11 +78,11 @@ function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; 
         {t(`stop.${words}-title`)}
       </Title>
       {words === 'end' && <OtherHalts planned={planned} />}
+      <StandingStops planned={planned} />
       {isStopped({ halts: planned.haltsForOthers }) ? (
         <Text>{t('stop.end-by-another')}</Text>
       ) : isOpen ? (
         <Stack>
-          <StandingStops planned={planned} />
           <Unread planned={planned} {...read} />
           <TextForm name={name} label={t(`stop.${words}-why`)} action={t(`stop.${words}`)} send={send} />
         </Stack>
@@ -93,21 +95,34 @@ function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; 
   );
 }
 
-/** Anybody who may halts a return at once, also one that is halted for another reason, which may be over sooner; only a senior officer lets it go on. */
-export function Stop({ planned }: { readonly planned: PlannedReturn }) {
+/** The stops in force, with who made each and why. Only a senior officer can lift them. */
+export function ActiveStop({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');
-  const isHalted = isStopped(planned);
-  const hasRelease = isHalted && isSenior;
-  if (planned.state === 'departed' || planned.state === 'departed-outside')
-    return <Hold caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
+  if (isOnTheWay(planned)) return null;
   if (hasEnded(planned.state)) return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
-  if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
+  if (!isStopped(planned)) return null;
+  if (isSenior) return <Release planned={planned} />;
+  if (OVER.has(planned.state)) return null;
   return (
-    <>
-      {hasRelease && <Release planned={planned} />}
-      <Hold caseRef={planned.caseRef} isHalted={isHalted} id={hasRelease ? 'stop-again' : 'stop'}>
-        {!hasRelease && <OtherHalts planned={planned} />}
-      </Hold>
-    </>
+    <section aria-labelledby="stop" data-tone="danger">
+      <Title order={2} id="stop" mb="xs">
+        {t('stop.end-title')}
+      </Title>
+      <OtherHalts planned={planned} />
+      <StandingStops planned={planned} />
+    </section>
+  );
+}
+
+/** Stops a return at once, even one that is already stopped: the other reason may end sooner. */
+export function NewStop({ planned }: { readonly planned: PlannedReturn }) {
+  const isHalted = isStopped(planned);
+  if (isOnTheWay(planned)) return <Hold caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
+  if (OVER.has(planned.state)) return null;
+  return (
+    <Hold caseRef={planned.caseRef} isHalted={isHalted} id={isHalted ? 'stop-again' : 'stop'}>
+      {!isHalted && <OtherHalts planned={planned} />}
+    </Hold>
   );
 }

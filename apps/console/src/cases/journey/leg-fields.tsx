@@ -103,7 +103,15 @@ export function LegFields(props: Props) {
         </SimpleGrid>
         <SimpleGrid cols={{ base: 1, sm: 3 }}>
           <TextInput {...flagged('departsLocal')} />
-          {index === 0 && <NativeSelect {...field('fromCountry')} data={['', ...countries]} />}
+          {index === 0 && (
+            <NativeSelect
+              {...field('fromCountry')}
+              data={['', ...countries]}
+              onChange={({ currentTarget: { value } }) =>
+                onChange({ ...leg, fromCountry: value, departsZone: zoneOf(value) || leg.departsZone })
+              }
+            />
+          )}
           <NativeSelect {...field('departsZone')} data={zones} />
         </SimpleGrid>
         <SimpleGrid cols={{ base: 1, sm: 3 }}>

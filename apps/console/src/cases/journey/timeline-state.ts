@@ -1,6 +1,6 @@
 import type { PlannedReturn } from '../case/planned-return.js';
 import type { NextAction } from './next-action.js';
-import type { Prospect, Travel } from './travel.js';
+import type { Prospect, Travel, TravelEvent } from './travel.js';
 
 const STEPS = ['decided', 'notified', 'objection', 'booked', 'checked', 'departed', 'arrived', 'followed-up'] as const;
 export type StepName = (typeof STEPS)[number];
@@ -30,20 +30,28 @@ export const hasLeft = ({ events }: Travel): boolean => events.some(({ step }) =
 export const isBarred = ({ planned, travel }: Pick<Known, 'planned' | 'travel'>): boolean =>
   !hasLeft(travel) && planned.openSafeguards.some(({ bar }) => bar !== null);
 
+/** Month 0 is an extra contact, which leaves the first monthly visit due. */
+const isScheduledVisit = ({ kind, detail }: TravelEvent): boolean =>
+  kind === 'arrival-follow-up' && detail['month'] !== 0 && detail['notReached'] !== true;
+
 function doneOf({ planned: { state }, prospect: { journeys, lastLooks }, travel, now }: Known): Record<StepName, boolean> {
   const { events, objection } = travel;
   const has = (...kinds: string[]): boolean => events.some(({ kind, detail }) => kinds.includes(kind) && detail['understood'] !== false);
   const leftCleared = has('depart');
   const isApproved = state === 'approved' || leftCleared;
+  const leftAt = events.find(({ step }) => step === 'departed')?.at;
+  // A departure outside the procedure does not undo the steps before it.
+  const isDecided = isApproved || (leftAt !== undefined && events.some(({ step }) => step === 'decided'));
+  const until = leftAt === undefined ? now : Date.parse(leftAt);
   return {
-    decided: isApproved || has('refuse'),
-    notified: objection === null ? has('notify') : isApproved && objection.stillToTell.length === 0,
-    objection: leftCleared || (isApproved && objection?.endsAt != null && Date.parse(objection.endsAt) <= now),
+    decided: isDecided || has('refuse'),
+    notified: objection === null ? has('notify') : isDecided && objection.stillToTell.length === 0,
+    objection: leftCleared || (isDecided && objection?.endsAt != null && Date.parse(objection.endsAt) <= until),
     booked: leftCleared || journeys.length > 0,
     checked: leftCleared || (isApproved && lastLooks.length > 0 && lastLooks.every(({ outcome }) => outcome === 'holds')),
     departed: hasLeft(travel),
     arrived: has('arrival-confirmed'),
-    'followed-up': has('arrival-follow-up'),
+    'followed-up': events.some(isScheduledVisit),
   };
 }
 
@@ -63,6 +71,7 @@ export function timelineState(known: Known, next: NextAction | undefined) {
   const statusOf = (step: StepName) => {
     if (step === current) return 'current';
     if (done[step]) return 'done';
+    if (done.departed && STEPS.indexOf(step) < STEPS.indexOf('departed')) return 'skipped';
     return step === 'objection' && planned.state === 'approved' && done.notified ? 'running' : 'open';
   };
   return { steps, done, current, statusOf };

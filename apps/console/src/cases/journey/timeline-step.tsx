@@ -9,6 +9,7 @@ const BADGES = {
   current: ['step.current', 'action'],
   running: ['step.running', 'info'],
   done: ['step.done', 'success'],
+  skipped: ['step.skipped', 'waiting'],
   open: ['not-yet', 'neutral'],
 } as const;
 

@@ -68,6 +68,7 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
   const plan = useMovablePlan(planned);
   const outgrown = earliest < recorded.earliest || latest > recorded.latest ? plan : undefined;
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
+  const today = new Date().toISOString().slice(0, 10);
   const end = (): void => {
     forget();
     close();
@@ -79,7 +80,7 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
         outcome: 'favourable' as const,
         basis: basis as 'issued',
         issuerRole: issuerRole as 'officer',
-        validFrom: new Date().toISOString().slice(0, 10),
+        validFrom: today,
       },
       ...(persons !== null && { persons }),
     }));
@@ -105,7 +106,9 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
       <Stack gap="xs" maw={640}>
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
           <TextInput {...field('earliest')} value={earliest} autoFocus />
-          <TextInput {...field('latest')} value={latest} min={earliest} />
+          <div data-problem={isWholeDay(latest) && latest < today ? t('dates.past') : undefined}>
+            <TextInput {...field('latest')} value={latest} min={earliest} />
+          </div>
         </SimpleGrid>
         <DatesWarning earliest={earliest} latest={latest} firstDay={firstDay} />
         <Expiring planned={planned} latest={latest} />

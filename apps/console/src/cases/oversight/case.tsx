@@ -15,7 +15,7 @@ import { hasEnded, OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { RiskLevels } from '../case/risk-levels.js';
 import { Safeguards } from '../case/safeguards.js';
-import { Stop } from '../case/stop.js';
+import { ActiveStop, NewStop } from '../case/stop.js';
 import { Support } from '../case/support.js';
 import { Timeline } from '../case/timeline.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
@@ -74,7 +74,8 @@ function Overview({ planned, rights, refetch }: Props) {
       <CaseVerdict planned={planned} next={{ label: t(`go.${tab}`), href: tabPath(caseRef, tab) }} />
       <div className="case-cards">
         {rights.mayObject && isContestable(planned) && <Objection planned={planned} onDone={refetch} />}
-        {rights.mayStop && <Stop planned={planned} />}
+        {rights.mayStop && <ActiveStop planned={planned} />}
+        {rights.mayStop && <NewStop planned={planned} />}
         {rights.standsBy && <WithdrawalStatement planned={planned} />}
       </div>
       <OwnObjections planned={planned} />

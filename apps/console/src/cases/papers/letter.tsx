@@ -1,6 +1,7 @@
 import { List, Text, Title } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import type { components } from '../../shared/api/schema.js';
+import { withFailedCheck } from '../../shared/reasons/failed-check.js';
 import type { Journey } from '../journey/legs.js';
 import { nameOfPartner } from '../journey/travel.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -37,7 +38,7 @@ function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
       <Title order={3}>{t('why')}</Title>
       {letter.suspendedBecause.length > 0 && (
         <List>
-          {letter.suspendedBecause.map((code) => (
+          {withFailedCheck(letter.suspendedBecause).map((code) => (
             <List.Item key={code}>{cause(code)}</List.Item>
           ))}
         </List>
@@ -145,16 +146,18 @@ function ToObject({
   words: { t, day },
   letter: { objectionWorkingDays: count },
   time: { lastDay, ifToldOn },
+  about,
 }: {
   readonly words: Words;
   readonly letter: LetterContent['letter'];
   readonly time: components['schemas']['TimeToObjectView'];
+  readonly about: LetterContent['about'];
 }) {
   const until = day(lastDay);
   return (
     <>
       <Text>{ifToldOn === null ? t('object.until', { until }) : t('object.if-told', { count, today: day(ifToldOn), until })}</Text>
-      <Text>{t('object.approved')}</Text>
+      <Text>{t(about === 'journey' ? 'object.journey' : 'object.approved')}</Text>
     </>
   );
 }
@@ -169,6 +172,8 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
   const isAsDecided = about === 'journey' || !letter.suspendedBecause.includes('revised');
   const to = isAsDecided && typeof place === 'string' && place !== 'unknown' ? country(place) : t('destination');
   const isOwnWish = ['voluntary', 'assisted-voluntary'].some((basis) => basis === planned.facts['returnBasis']);
+  // The journey letter gives no monitor's contact, so it points to the confirming partner's number.
+  const partner = about === 'journey' && letter.reception?.phone != null ? letter.reception : null;
   return (
     <article lang={language} dir={direction} className="paper">
       <Text size="sm">{t('reference', { reference: caseNumberOf(planned.caseRef), authority })}</Text>
@@ -183,7 +188,12 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       {letter.timeToObject === null ? (
         <Text>{t('object.other')}</Text>
       ) : (
-        <ToObject words={words} letter={letter} time={letter.timeToObject} />
+        <ToObject words={words} letter={letter} time={letter.timeToObject} about={about} />
+      )}
+      {partner !== null && (
+        <Text>
+          {t('object.call', { organisation: nameOfPartner(partner) })} <bdi>{partner.phone}</bdi>
+        </Text>
       )}
       {about === 'decision' && letter.monitorContact !== null && (
         <Text>
@@ -192,7 +202,13 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       )}
       {outcome === 'approved' && isOwnWish && <Text>{t('change-mind')}</Text>}
       <Text fw={600}>{t('danger')}</Text>
-      <Text fw={600}>{t(about === 'journey' ? 'on-the-way' : 'keep-private')}</Text>
+      {partner === null ? (
+        <Text fw={600}>{t(about === 'journey' ? 'on-the-way' : 'keep-private')}</Text>
+      ) : (
+        <Text fw={600}>
+          {t('on-the-way.call', { organisation: nameOfPartner(partner) })} <bdi>{partner.phone}</bdi>
+        </Text>
+      )}
     </article>
   );
 }

@@ -2,6 +2,7 @@ import type { SuspensionCause } from '@safeguard/vocabulary/suspension-cause';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
+import { withFailedCheck } from './failed-check.js';
 import { useCauses, useReasons } from './reasons.js';
 
 /** Says why an approval was suspended, one sentence per line. */
@@ -23,7 +24,7 @@ export function useSuspensionCause(): (cause: SuspensionCause) => string[] {
     const event = kind === 'other' ? [] : [kind === 'moratorium' && country === null ? t('authority') : t(`cause.${kind}`, about)];
     return [
       ...new Set([
-        ...codes.map(causeOf),
+        ...withFailedCheck(codes).map(causeOf),
         ...event,
         ...(facts.length === 0 ? [] : [t('cause.facts', { facts: list(facts) })]),
         ...(partner === null ? [] : [t('cause.partner', { partner: called(partner) })]),

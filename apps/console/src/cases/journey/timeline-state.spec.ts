@@ -1,0 +1,36 @@
+import { timelineState } from './timeline-state.js';
+
+const event = (step: string, kind: string, detail = {}) => ({ step, kind, detail, at: '2027-01-04T12:00:00Z' });
+const REMOVED = [event('decided', 'approve'), event('departed', 'depart-outside'), event('arrived', 'arrival-confirmed')];
+
+function statuses(events: object[], objection: object = { stillToTell: ['person'], endsAt: null }): string {
+  const known = {
+    planned: { state: 'in-follow-up', openSafeguards: [] },
+    prospect: { journeys: [], lastLooks: [] },
+    travel: { events, objection },
+    now: Date.parse('2027-03-01T00:00:00Z'),
+  };
+  const { steps, statusOf } = timelineState(known as never, undefined);
+  return steps.map(statusOf).join(' ');
+}
+
+test('a departure outside the procedure keeps the decision and marks the skipped steps', () => {
+  expect(statuses(REMOVED)).toBe('done skipped skipped skipped skipped done done current');
+  expect(statuses(REMOVED.slice(1))).toMatch(/^skipped /);
+});
+
+test('an objection period that the departure cut short is never done', () => {
+  expect(statuses(REMOVED, { stillToTell: [], endsAt: '2027-01-11T23:00:00Z' })).toMatch(/^done done skipped /);
+});
+
+test.each([
+  [{ month: 0 }, 'current'],
+  [{ month: 1, notReached: true }, 'current'],
+  [{ month: 1 }, 'done'],
+])('after a report with %j, the follow-up is %s', (detail, status) => {
+  expect(
+    statuses([...REMOVED, event('followed-up', 'arrival-follow-up', detail)])
+      .split(' ')
+      .at(-1),
+  ).toBe(status);
+});
