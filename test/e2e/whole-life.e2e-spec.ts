@@ -463,8 +463,8 @@ inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
   await told('otto.operator', 'AL-46');
 });
 
-/** The specs of assistance, transnational packages, reception, disqualification and refusal raise these. */
-const RAISED_ELSEWHERE = ['AL-56', 'AL-57', 'AL-58', 'AL-61', 'AL-64', 'AL-65'];
+/** The specs of assistance, transnational packages, reception, stops, disqualification and refusal raise these. */
+const RAISED_ELSEWHERE = ['AL-56', 'AL-57', 'AL-58', 'AL-61', 'AL-62', 'AL-64', 'AL-65'];
 
 inFullRun('no alert of the catalogue was left out, apart from those that other specs raise', () => {
   expect([...heard].sort()).toEqual(ALERT_CODES.filter((code) => !RAISED_ELSEWHERE.includes(code)).sort());

@@ -75,6 +75,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-57', 'warning', 'identifier', '1w', 'monitor'], // ours
   ['AL-58', 'info', 'partner-coordinator', '–', null],
   ['AL-61', 'warning', 'officer partner-coordinator', '1w', 'senior-officer'], // ours
+  ['AL-62', 'high', 'officer senior-officer', '1w', 'authority-head'], // ours
   ['AL-64', 'high', 'monitor representative guardian', '1w', 'monitor-lead'], // ours
   ['AL-65', 'high', 'senior-officer representative guardian', '1w', 'monitor'], // ours
 ];

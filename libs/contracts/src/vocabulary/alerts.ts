@@ -441,6 +441,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'senior-officer',
   },
+  'AL-62': {
+    trigger: 'somebody outside the authority stopped a return that is not approved',
+    severity: 'high',
+    audience: ['officer', 'senior-officer'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'authority-head',
+  },
   'AL-64': {
     trigger: 'a presumed victim was disqualified from protection under national law',
     severity: 'high',

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { OF_THE_AUTHORITY } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
@@ -8,6 +9,7 @@ import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { cleared, raised } from '../../case/act/alert-messages.js';
 import { refuseOwnHalt } from '../../case/approval-rules/own-decision.service.js';
 import { haltedOnTheWay } from '../../registration/revision/case-alerts.js';
+import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { readStop } from './read-stop.service.js';
 import type { StopEndDto } from './stop.dto.js';
@@ -15,6 +17,13 @@ import { standingStops } from '../../case/state/active-stops.service.js';
 
 const missing = (standing: CaseSnapshot, stopId: string, at: Date): object =>
   raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
+
+/** AL-62. A stop of an approved return raises AL-07 instead, and one in transit AL-36. */
+function stoppedFromOutside(standing: CaseSnapshot, role: string, stopId: string, at: Date): object[] {
+  const { state } = standing.stored;
+  if (OF_THE_AUTHORITY.includes(role) || state === 'approved' || !isBeforeDeparture(state)) return [];
+  return [raised('AL-62', standing, { at, subject: stopId, reasons: ['G-08'] })];
+}
 
 /** A stop halts a return at once, whoever of those entitled asks for it; only a senior officer's reasons end it (G-08). */
 @Injectable()
@@ -55,7 +64,10 @@ export class StopService {
       return {
         result: { stopId, actId: recorded.actId, wordsLost: recorded.wordsLost, keptAsText },
         // Officers get no AL-20, lest it be taken for absconding; that a journey of theirs is stopped they hear as of any stop.
-        alerts: [...(cause === 'person-missing' ? [missing(standing, stopId, now)] : []), ...haltedOnTheWay(standing, ['G-08'], now)],
+        alerts: [
+          ...(cause === 'person-missing' ? [missing(standing, stopId, now)] : stoppedFromOutside(standing, recorded.role, stopId, now)),
+          ...haltedOnTheWay(standing, ['G-08'], now),
+        ],
       };
     });
   }
@@ -103,7 +115,10 @@ export class StopService {
         // Without a subject: as it was raised before each stop had an alert of its own.
         return {
           result: { actId: recorded.actId },
-          alerts: [undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)),
+          alerts: [
+            ...[undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)),
+            ...stops.filter(({ cause }) => cause === 'stop').map(({ stopId }) => cleared('AL-62', standing, now, stopId)),
+          ],
         };
       },
     );
