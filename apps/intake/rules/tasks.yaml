@@ -11,7 +11,8 @@
 #   otherwise       the value recorded when the question does not apply
 # A record is adverse if any fact under `adverseIf` matches, and favourable if all under `favourableIf` do. Otherwise it is not filed.
 # With `askOutcome` the form asks for the outcome. `sets` are facts that a favourable record establishes by itself.
-# Conditions may also name `mayBePregnant`, which is `no` only if every traveller is male or under twelve.
+# Conditions may also name `mayBePregnant`, which is `no` only if every traveller is male or under twelve,
+# and `isNational`, which is `yes` only if the principal is known to be a national of the destination.
 
 # A stated bar or danger. It makes the assessment adverse until all tasks are done.
 adverseIf:
@@ -88,7 +89,7 @@ tasks:
           - { fact: responsibleStateTransfer, when: { asylumStatus: [wishes-to-claim, pending, appeal-pending] } }
           - { fact: returnDecision, when: { returnBasis: [forced] } }
           - { fact: appealStatus, when: { returnBasis: [forced] } }
-          - { fact: ownCountry, when: { returnBasis: [forced], destinationAdmission: [permanent-right, temporary-right] } }
+          - { fact: ownCountry, when: { returnBasis: [forced], isNational: [no] } }
           - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [yes] } }
           - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [no, unknown], dependentChildren: [yes] } }
           - { fact: receptionVerifiedFirst, when: { returnBasis: [forced], isChild: [yes], childSituation: [separated, unaccompanied] } }
@@ -157,7 +158,7 @@ tasks:
           - fact: onwardRiskAssessed
             when:
               returnBasis: [forced]
-              destinationAdmission: [permanent-right, temporary-right]
+              isNational: [no]
               ownCountry: [no, unknown]
               responsibleStateTransfer: [no, unknown]
           - { fact: realRiskOfHarm, about: everybody }

@@ -65,16 +65,19 @@ test.each([...RETURN_STATES])('%s: one sentence, and somebody whose turn it is',
 });
 
 test('a bar that stands whatever is found says refuse; a missing paper says obtain', () => {
-  expect(nextStep(open('SG-01', { standing: 'adverse' })).step).toContain('Refuse the return');
-  expect(nextStep(open('SG-22'))).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
+  expect(nextStep(open('SG-01', { standing: 'adverse' }), standing).step).toContain('Refuse the return');
+  expect(nextStep(open('SG-22'), standing)).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
 });
 
 test('a destination that nobody has checked waits for the analyst, and announces no moratorium or advisory', () => {
   const unchecked = [open('SG-12'), open('SG-13'), open('SG-14'), open('SG-34', { awaits: ['SV-01'] })];
   const turn = whoseTurn(standing, derived('blocked', { openSafeguards: unchecked }), NOW);
   expect(turn).toMatchObject({ whose: 'analyst', codes: ['SG-12', 'SG-34', 'SG-14'] });
-  expect(nextStep(open('SG-14'))).toEqual({ whose: 'analyst', step: expect.stringContaining('Nobody has checked') });
-  expect(nextStep(open('SG-14', { standing: 'adverse' }))).toEqual({ whose: 'senior-officer', step: expect.stringContaining('lifts it') });
+  expect(nextStep(open('SG-14'), standing)).toEqual({ whose: 'analyst', step: expect.stringContaining('Nobody has checked') });
+  expect(nextStep(open('SG-14', { standing: 'adverse' }), standing)).toEqual({
+    whose: 'senior-officer',
+    step: expect.stringContaining('lifts it'),
+  });
 });
 
 test('a missing regional assessment comes before the support that partners have yet to confirm', () => {
@@ -82,8 +85,19 @@ test('a missing regional assessment comes before the support that partners have 
   expect(whoseTurn(standing, state, NOW)).toMatchObject({ whose: 'analyst', codes: ['SG-09', 'SG-34'] });
 });
 
+test.each([
+  ['is not recorded', {}, 'unanswered', 'officer'],
+  ['is recorded', { 'EV-31': '2999-01-01' }, 'unanswered', 'senior-officer'],
+  ['has expired', { 'EV-31': '2000-01-01' }, 'unanswered', 'officer'],
+  ['is followed by an adverse finding', { 'EV-31': '2999-01-01' }, 'adverse', 'officer'],
+])('whose turn the senior review is when the case conference %s', (_, evidenceEnds, why, whose) => {
+  const found = { ...standing, review: reviewed(), current: { ...standing.current, evidenceEnds } };
+  const state = derived('blocked', { openSafeguards: [open('SG-44', { standing: why }), open('SG-49')] });
+  expect(whoseTurn(found, state, NOW)).toMatchObject({ whose, codes: ['SG-44', 'SG-49'] });
+});
+
 test('a safeguard that awaits services names them', () => {
-  expect(nextStep(open('SG-04', { awaits: ['SV-18'] }))).toEqual({
+  expect(nextStep(open('SG-04', { awaits: ['SV-18'] }), standing)).toEqual({
     whose: 'partner-coordinator',
     step: expect.stringContaining('SV-18 Protection'),
   });

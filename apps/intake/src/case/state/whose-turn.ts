@@ -1,4 +1,4 @@
-import { LINKED_ROLES, SERVICES } from '@safeguard/contracts';
+import { dayOf, LINKED_ROLES, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode, Standing } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
@@ -72,14 +72,23 @@ export function byWeight(a: OpenSafeguard, b: OpenSafeguard): number {
 
 const REFUSE = 'This legal bar applies regardless of other findings. Refuse the return and refer the person for protection.';
 
+/** Favourable minutes are on file, and valid through the travel dates. */
+function wasConferenceHeld({ current, review }: CaseSnapshot): boolean {
+  const end = current?.evidenceEnds['EV-31'];
+  if (end === undefined || review === null) return false;
+  return end === null || (end >= dayOf(review.asOf) && end >= (current?.window?.latest ?? ''));
+}
+
 /** What to do about one open safeguard. */
-export function nextStep(open: OpenSafeguard): { readonly whose: string; readonly step: string } {
+export function nextStep(open: OpenSafeguard, standing: CaseSnapshot): { readonly whose: string; readonly step: string } {
   if (open.awaits.length > 0) {
     const names = open.awaits.map((code) => `${code} ${SERVICES[code].title}`);
     return { whose: 'partner-coordinator', step: `Have confirmed: ${names.join('; ')}.` };
   }
   if (open.standing === 'adverse' && open.effect === 'absolute-bar') return { whose: 'officer', step: REFUSE };
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
+  if (open.code === 'SG-44' && open.standing === 'unanswered' && wasConferenceHeld(standing))
+    return { whose: 'senior-officer', step: 'The case conference is recorded. A senior officer’s note (EV-34) is awaited.' };
   const guidance = PROCESS_RULES.guidance[open.code];
   const { whose, nextStep: step } = { ...guidance, ...(open.standing === 'unanswered' && guidance.ifUnanswered) };
   return open.standing === 'adverse' && open.effect !== 'advisory'
@@ -121,8 +130,8 @@ function openTurn(standing: CaseSnapshot, open: readonly OpenSafeguard[], at: Da
     .sort(byWeight)
     .map((safeguard) => ({
       code: safeguard.code,
-      step: nextStep(safeguard).step,
-      whose: inHandOf(nextStep(safeguard).whose, standing, at),
+      step: nextStep(safeguard, standing).step,
+      whose: inHandOf(nextStep(safeguard, standing).whose, standing, at),
     }));
   const of = (role: string) => inTheWay.find(({ whose }) => whose === role);
   const first = of('officer') ?? of('senior-officer') ?? inTheWay.find(({ whose }) => whose !== 'partner-coordinator') ?? inTheWay[0];

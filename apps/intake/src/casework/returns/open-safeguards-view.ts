@@ -27,7 +27,7 @@ function barOf({ code, standing, awaits }: OpenSafeguard, stated: readonly strin
 export function openView(standing: CaseSnapshot, { openSafeguards, clearance }: DerivedState, facts: Facts) {
   const { bars } = statedConcerns(standing, clearance);
   return [...openSafeguards].sort(byWeight).map((open) => {
-    const { whose, step } = nextStep(open);
+    const { whose, step } = nextStep(open, standing);
     const guidance = isCore(open.code) ? PROCESS_RULES.guidance[open.code] : undefined;
     return {
       code: open.code,

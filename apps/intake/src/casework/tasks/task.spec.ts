@@ -116,6 +116,17 @@ describe('the task list', () => {
   });
   const unfinished = (file: TaskFile) => tasksOf(file).flatMap(({ id, status }) => (status === 'done' ? [] : `${id} ${status}`));
 
+  test.each([
+    ['a foreigner without a right of entry', { destinationAdmission: 'none' }, ['ownCountry', 'onwardRiskAssessed']],
+    ['a foreigner whose right of entry is not known', { destinationAdmission: 'unknown' }, ['ownCountry', 'onwardRiskAssessed']],
+    ['a national by the document check', { destinationAdmission: 'national' }, []],
+    ['a national by the registration', { destinationAdmission: 'unknown', nationalities: ['GE'] }, []],
+    ['a foreigner who chooses to go', { destinationAdmission: 'none', returnBasis: 'voluntary' }, []],
+  ])('asks the third-country questions where the review needs them: %s', (_, facts, expected) => {
+    const asked = tasksOf(complete(null, { returnBasis: 'forced', nationalities: ['ML'], ...facts })).flatMap(questionsIn);
+    expect(asked.filter((fact) => ['ownCountry', 'onwardRiskAssessed'].includes(fact))).toEqual(expected);
+  });
+
   test('adds a task when the review applies its safeguard, but not from a review that has not seen the documents', () => {
     expect(progressOf(complete(reviewed(3)))).toEqual({ done: 8, total: 8, assessment: 'complete' });
     expect(unfinished(complete(reviewed(3, 'SG-05', 'SG-38', 'SG-44')))).toEqual(

@@ -65,7 +65,7 @@ const hasShape = ajv.compile<TaskRules>(JSON.parse(readRuleFile('tasks.schema.js
 
 const conditionProblems = (condition: Condition = {}): string[] =>
   Object.entries(condition)
-    .filter(([name]) => name !== 'mayBePregnant')
+    .filter(([name]) => name !== 'mayBePregnant' && name !== 'isNational')
     .flatMap(([name, values]) => values.flatMap((value) => factProblems({ [name]: value }).map(({ detail }) => `${name} ${detail}`)));
 
 const unknownSafeguards = (codes: readonly string[] = []): string[] =>

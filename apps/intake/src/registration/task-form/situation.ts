@@ -17,10 +17,23 @@ export const OWN_FACTS: readonly string[] = ['ageBand', ...FACTS_PER_PERSON];
 
 const mayBePregnant = ({ gender, ageBand }: CodedPerson): boolean => gender !== 'masculine' && ageBand !== '0-11';
 
+/** Read as in the risk review, which treats the destination as a third country for anybody else until told otherwise. */
+function isNational({ facts, persons }: Situation): boolean {
+  const own = persons.find(({ role }) => role === 'principal')?.destinationAdmission ?? 'unknown';
+  const admission = own === 'unknown' ? facts.destinationAdmission : own;
+  return admission === 'national' || (Array.isArray(facts.nationalities) && facts.nationalities.includes(facts.destinationCountry));
+}
+
 /** The facts of the return as conditions read them. With a person, that person's own values replace those of the whole family. */
-export function valuesOf({ facts, persons }: Situation, person?: CodedPerson): Values {
+export function valuesOf(situation: Situation, person?: CodedPerson): Values {
+  const { facts, persons } = situation;
   const own = person === undefined ? [] : Object.entries(person).filter(([name]) => OWN_FACTS.includes(name));
-  return { ...facts, ...Object.fromEntries(own), mayBePregnant: persons.length === 0 || persons.some(mayBePregnant) ? 'yes' : 'no' };
+  return {
+    ...facts,
+    ...Object.fromEntries(own),
+    mayBePregnant: persons.length === 0 || persons.some(mayBePregnant) ? 'yes' : 'no',
+    isNational: isNational(situation) ? 'yes' : 'no',
+  };
 }
 
 const matching =
