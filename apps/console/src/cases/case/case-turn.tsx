@@ -11,13 +11,16 @@ import { useSafeguardStatus } from './safeguard-status.js';
 
 /** The step that an open safeguard calls for, and a sentence that explains it. */
 function useSafeguardStep(planned: PlannedReturn): (open: OpenSafeguard) => readonly [step: string, explained?: string] {
-  const { t } = useTranslation('case-page');
+  const { t } = useTranslation(['case-page', 'tasks']);
   const { wordingOf } = useRules();
   const { groupOf, lineOf } = useSafeguardStatus(planned);
   return (open) => {
     const { code, bar, standing, awaits, question, nextStep } = open;
     if (bar !== null) return [t(`next.bar-${bar}`)];
     if (awaits.length > 0 || code === 'SG-34') return [lineOf(open)];
+    // The remedy of SG-44 also asks for the case conference, which is recorded by the time it is a senior officer's turn.
+    if (standing === 'unanswered' && open.effect === 'senior-review' && open.whose === 'senior-officer')
+      return code === 'SG-44' ? [t('tasks:senior-awaited')] : [t('tasks:senior-awaited'), wordingOf(code, 'remedy', nextStep)];
     if (standing !== 'unanswered' || groupOf(open) === 'reported') return [lineOf(open), wordingOf(code, 'remedy', nextStep)];
     if (OF_COUNTRY_DATA.has(code)) return [t('next.country-data')];
     return [t('next.unanswered', { question: wordingOf(code, 'question', question ?? open.title) })];

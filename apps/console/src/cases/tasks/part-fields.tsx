@@ -1,8 +1,9 @@
-import { Box, Paper, Stack, Text, Title } from '@mantine/core';
+import { Box, List, Paper, Stack, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
+import { useRules } from '../../shared/rules/rules.js';
 import { comma } from '../../shared/ui/format.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { FromReferral } from '../case/from-referral.js';
@@ -27,6 +28,29 @@ interface Props {
   readonly children?: ReactNode;
 }
 
+/** The safety plan and the senior note have no questions of their own. They answer the safeguards that call for them. */
+const ANSWERS_SAFEGUARDS: readonly string[] = ['EV-02', 'EV-34'];
+
+function MustAddress({ safeguards }: { readonly safeguards: readonly string[] }) {
+  const { t } = useTranslation('tasks');
+  const titleOf = useTitles();
+  const { wordingOf } = useRules();
+  return (
+    <div>
+      <Text fw={600}>{t('document.must-address')}</Text>
+      <List size="sm" spacing="xs" mt="xs">
+        {safeguards.map((code) => (
+          <List.Item key={code}>
+            <strong>{titleOf(code)}</strong>
+            <br />
+            {wordingOf(code, 'question')} {wordingOf(code, 'explanation')}
+          </List.Item>
+        ))}
+      </List>
+    </div>
+  );
+}
+
 /** One document of a task with the findings that it contains. */
 export function PartFields({ caseRef, fromReferral, task, part, entries, reader, error, subjectOf, keep, children }: Props) {
   const { t } = useTranslation('tasks');
@@ -36,7 +60,8 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
   const [title = t(`part.${id}`, { defaultValue: id }), ...alsoCovers] = document?.records.map(({ kind }) => nameOf(kind)) ?? [];
   const isFiled = reader.isFiled(part);
   const entry = reader.documentOf(part);
-  const isRequired = isFiled || ((document === null || document.optional) && reader.changesIn(part).length > 0);
+  const isRequired = reader.needsAnswers(task, part);
+  const toAddress = document?.records.some(({ kind }) => ANSWERS_SAFEGUARDS.includes(kind)) === true ? document.safeguards : [];
   const position = task.parts.filter(reader.isFiled).indexOf(part);
   return (
     <Paper component="section" aria-labelledby={`part-${id}`} withBorder p="md">
@@ -50,10 +75,12 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
               {t('owner', { who: whoOf(document.issuers[0] ?? '') })}
               {alsoCovers.length > 0 && ` · ${t('document.covers', { kinds: alsoCovers.join(comma()) })}`}
               {document.safeguards.length > 0 &&
+                toAddress.length === 0 &&
                 ` · ${t('document.needed-for', { safeguards: document.safeguards.map((code) => titleOf(code)).join(comma()) })}`}
             </Text>
           )}
         </div>
+        {toAddress.length > 0 && <MustAddress safeguards={toAddress} />}
         {questions.filter(reader.isShown).map((question) => (
           <Box
             key={keyOf(question.id, question.personRef)}

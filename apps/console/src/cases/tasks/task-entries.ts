@@ -55,7 +55,14 @@ export function readEntries(planned: PlannedReturn, { answers, documents }: Entr
     const isRefusal = changes.some(({ fact, value }) => fact === 'consentStatus' && value === 'refused');
     return date + reference + outcome !== '' || file !== null || (isMissing && changes.length > 0 && !isRefusal);
   };
-  return { valueOf, isShown, changesIn, documentOf, isFiled };
+  const isEmpty = ({ parts }: Task): boolean => parts.every((part) => !isFiled(part) && changesIn(part).length === 0);
+  /** Whether saving marks the part's unanswered questions. An optional document does not make its questions optional. */
+  const needsAnswers = (task: Task, part: Part): boolean => {
+    if (isFiled(part) || part.document?.optional === true) return true;
+    if (part.document === null && changesIn(part).length > 0) return true;
+    return task.status === 'in-progress' && !part.done && isEmpty(task);
+  };
+  return { valueOf, isShown, changesIn, documentOf, isFiled, isEmpty, needsAnswers };
 }
 export type EntryReader = ReturnType<typeof readEntries>;
 

@@ -49,7 +49,7 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
   const reader = readEntries(planned, entries);
   const language = (entries.answers['explainedIn'] as string | undefined) ?? onlyOne(spokenBy(planned));
   const send = async (): Promise<void> => {
-    const isEmpty = task.parts.every((part) => !reader.isFiled(part) && reader.changesIn(part).length === 0);
+    const isEmpty = reader.isEmpty(task);
     setNotice(isEmpty ? 'nothing' : undefined);
     if (isEmpty) return;
     const { documents, revision: saved } = await save.mutateAsync({

@@ -24,11 +24,11 @@ export function TaskProgress({ progress }: Pick<PlannedReturn, 'progress'>) {
   );
 }
 
-function Rows({ caseRef, list }: { readonly caseRef: string; readonly list: components['schemas']['TaskListView'] }) {
+function Rows({ planned, list }: { readonly planned: PlannedReturn; readonly list: components['schemas']['TaskListView'] }) {
   const { t } = useTranslation('tasks');
   const { whoOf } = useFacts();
-  const linkTo = useTaskLink(caseRef);
-  const notesOn = useTaskNotes(caseRef, list.items);
+  const linkTo = useTaskLink(planned.caseRef);
+  const notesOn = useTaskNotes(planned, list.items);
   return (
     <Stack maw={760}>
       <TaskProgress progress={list.progress} />
@@ -68,7 +68,7 @@ export function TaskList({ planned }: { readonly planned: PlannedReturn }) {
       <Title order={2} id="tasks" mb="xs">
         {t('title')}
       </Title>
-      <Loaded query={tasks}>{(list) => <Rows caseRef={planned.caseRef} list={list} />}</Loaded>
+      <Loaded query={tasks}>{(list) => <Rows planned={planned} list={list} />}</Loaded>
     </section>
   );
 }

@@ -2,13 +2,22 @@ import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { useTitles } from '../../shared/ui/titles.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import type { TraffickingPlace } from '../case/trafficking-places.js';
 import { useTaskLink } from './tasks.js';
 import type { Task } from './tasks.js';
 
 const STARTS_DECISION_TIME: readonly string[] = ['EV-11', 'EV-13'];
 
+/** The region matters only in the country of return. */
+function isRecruitmentKnown(facts: PlannedReturn['facts']): boolean {
+  const places = Array.isArray(facts['traffickingPlaces']) ? (facts['traffickingPlaces'] as TraffickingPlace[]) : [];
+  const recruited = places.filter(({ stage }) => stage === 'recruitment');
+  return recruited.length > 0 && recruited.every(({ country, region }) => region !== undefined || country !== facts['destinationCountry']);
+}
+
 /** What the reader should know before working on a task: its dependencies, the decision time and what is wrong with its documents. */
-export function useTaskNotes(caseRef: string, tasks: readonly Task[]): (task: Task) => string[] {
+export function useTaskNotes({ caseRef, facts }: PlannedReturn, tasks: readonly Task[]): (task: Task) => string[] {
   const { t } = useTranslation('tasks');
   const { nameOf } = useFacts();
   const format = useFormat();
@@ -23,7 +32,7 @@ export function useTaskNotes(caseRef: string, tasks: readonly Task[]): (task: Ta
       notes.push(t('note.before-consent', { days }));
     if (notBefore === null) notes.push(t('note.decision-time', { days }));
     if (typeof notBefore === 'string') notes.push(t('note.not-before', { days, day: format.day(notBefore) }));
-    if (safeguards.includes('SG-09')) notes.push(t('note.region', { task: linkTo('identification').title }));
+    if (safeguards.includes('SG-09') && !isRecruitmentKnown(facts)) notes.push(t('note.region', { task: linkTo('identification').title }));
     if (waitsFor.length > 0) notes.push(t('note.waits-for', { tasks: waitsFor.map((id) => linkTo(id).title).join(comma()) }));
     if (openSafeguards.length > 0) notes.push(t('note.open', { safeguards: openSafeguards.map((code) => titleOf(code)).join(comma()) }));
     for (const { kind, state } of records)

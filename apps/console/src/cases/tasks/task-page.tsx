@@ -37,10 +37,9 @@ interface Props {
 
 function OpenTask({ planned, list, task, onSaved }: Props) {
   const { t } = useTranslation('tasks');
-  const { caseRef } = planned;
   const { roles } = useMe();
   const subjectOf = useSubjects(planned);
-  const notes = useTaskNotes(caseRef, list.items)(task);
+  const notes = useTaskNotes(planned, list.items)(task);
   const passed = list.items.slice(0, list.items.indexOf(task) + 1).map(({ id }) => id);
   // The form calls the function of the render in which it was submitted, so these are the bars before saving.
   const goOn = (revision: number): void => onSaved({ revision, passed, barsBefore: barsOf(planned) });
