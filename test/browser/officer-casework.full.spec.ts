@@ -240,7 +240,7 @@ describe('an officer’s casework', () => {
           .locator(`article[lang="${language}"]`)
           .getByRole('heading', { name: saying('papers:title.refused', language) })
           .waitFor();
-      await page.locator('article[lang="sq"]').getByText(saying('terms:SG-29', 'sq')).waitFor();
+      await page.locator('article[lang="sq"]').getByText(saying('facts:threatsReceived', 'sq')).waitFor();
       expect(asked).toContain(`${asked[0]}?again=1`);
       await consoles.leaveAll(); // their sessions have ended too
     },

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { isProhibited } from '../case/bars.js';
 import { CaseVerdict, useTurn } from '../case/case-verdict.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useIsReferredForProtection } from '../case/referring.js';
+import { RefusalVerdict } from '../case/refusal-verdict.js';
 import { isWishWithdrawn } from '../case/withdrawn-wish.js';
 import { useTravelVerdict } from '../journey/travel-verdict.js';
 import { useNextTask } from '../tasks/next-task.js';
@@ -18,13 +18,12 @@ export function OfficerVerdict({ planned }: { readonly planned: PlannedReturn })
   const task = useNextTask(planned);
   const tasks = useTasks(planned);
   const counselling = useTaskLink(caseRef)('counselling');
-  const isReferred = useIsReferredForProtection(planned);
   const isApproved = current.turn.about === 'approved';
   const travel = useTravelVerdict(planned, isApproved);
   const to = (step: Step) => ({ label: t(`go.${step}`), href: `/returns/${caseRef}${PLACES[step]}` });
   // Neither a task nor the end of a stop can remove this bar.
   if (isProhibited(planned)) return <CaseVerdict planned={planned} next={to('refuse')} />;
-  if (isReferred === true) return <CaseVerdict planned={planned} next={{ ...to('notify'), sentence: t('next.referred') }} />;
+  if (current.turn.about === 'refused') return <RefusalVerdict planned={planned} isOfficer />;
   if (isWishWithdrawn(planned))
     return <CaseVerdict planned={planned} next={{ label: t('open-task', { task: counselling.title }), href: counselling.href }} />;
   if (travel.next !== undefined) return <CaseVerdict planned={planned} next={travel.next} />;

@@ -2,10 +2,10 @@ import { Button, Radio, Stack, Text, Textarea } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
-import { CodeTitle } from '../history/code-title.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useKept } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { AnswerTitle } from './answer-title.js';
 import type { Outlook, PlannedReturn } from './planned-return.js';
 import { Unread, useReadMarks } from './read-marks.js';
 
@@ -55,7 +55,7 @@ interface Props {
 }
 
 export function DecisionForm({ planned, outlook, onDone }: Props) {
-  const { t } = useTranslation('case');
+  const { t } = useTranslation(['case', 'outcome']);
   const isSenior = useMe().roles.includes('senior-officer');
   const name = `decision ${planned.caseRef} ${outlook.step}`;
   const [typed, keep, forget] = useKept(name, EMPTY);
@@ -103,7 +103,7 @@ export function DecisionForm({ planned, outlook, onDone }: Props) {
                 t('decision.answer-question')
               ) : (
                 <>
-                  {t('decision.answer')} <CodeTitle code={code} />
+                  {t('decision.answer')} <AnswerTitle planned={planned} code={code} />
                 </>
               )
             }

@@ -69,7 +69,6 @@ function SecondSignatureFor({ codes }: { readonly codes: readonly string[] }) {
 function DecisionSoFar({ planned, outlook }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
   const { t } = useTranslation('case');
   const format = useFormat();
-  const { caseRef } = planned;
   return (
     <>
       {outlook.refusals.map(({ refusedAt, reasons, unreadable, retracted }) => (
@@ -88,7 +87,7 @@ function DecisionSoFar({ planned, outlook }: { readonly planned: PlannedReturn; 
           {outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
         </div>
       )}
-      {outlook.first !== null && <FirstSignature caseRef={caseRef} first={outlook.first} />}
+      {outlook.first !== null && <FirstSignature planned={planned} first={outlook.first} />}
       {outlook.step === 'first' && <SecondSignatureFor codes={outlook.secondSignatureFor} />}
       <WhyNot planned={planned} outlook={outlook} />
     </>

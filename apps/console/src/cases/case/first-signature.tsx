@@ -1,13 +1,13 @@
 import { List, Paper, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useAccountName } from '../history/account.js';
-import { CodeTitle } from '../history/code-title.js';
 import { Latest } from '../history/latest.js';
 import { useFormat } from '../../shared/ui/format.js';
-import type { Outlook } from './planned-return.js';
+import { AnswerTitle } from './answer-title.js';
+import type { Outlook, PlannedReturn } from './planned-return.js';
 
 /** What the first person wrote, and what happened since: the second signs what is, not what was. */
-export function FirstSignature({ caseRef, first }: { readonly caseRef: string; readonly first: NonNullable<Outlook['first']> }) {
+export function FirstSignature({ planned, first }: { readonly planned: PlannedReturn; readonly first: NonNullable<Outlook['first']> }) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const accountName = useAccountName();
@@ -21,7 +21,7 @@ export function FirstSignature({ caseRef, first }: { readonly caseRef: string; r
           <List size="sm">
             {answers.map(({ code, text }) => (
               <List.Item key={code}>
-                {code === 'question' ? t('decision.answer-question') : <CodeTitle code={code} />}: {text}
+                {code === 'question' ? t('decision.answer-question') : <AnswerTitle planned={planned} code={code} />}: {text}
               </List.Item>
             ))}
           </List>
@@ -30,7 +30,10 @@ export function FirstSignature({ caseRef, first }: { readonly caseRef: string; r
         <Text fw={600} size="sm">
           {t('decision.since-first')}
         </Text>
-        <Latest caseRef={caseRef} isMeant={({ recordedAt, kind }) => kind !== 'approve' && Date.parse(recordedAt) > Date.parse(signedAt)} />
+        <Latest
+          caseRef={planned.caseRef}
+          isMeant={({ recordedAt, kind }) => kind !== 'approve' && Date.parse(recordedAt) > Date.parse(signedAt)}
+        />
       </Stack>
     </Paper>
   );

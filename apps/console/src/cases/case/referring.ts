@@ -13,8 +13,7 @@ export function useMayRefer({ state, halts, facts, fromReferral }: PlannedReturn
 }
 
 /** Whether the refusal also referred the person for protection; undefined unless the return is refused. */
-export function useIsReferredForProtection({ caseRef, state }: PlannedReturn): boolean | undefined {
-  const enabled = state === 'refused';
+export function useIsReferredForProtection({ caseRef, state }: PlannedReturn, enabled = state === 'refused'): boolean | undefined {
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled });
   return enabled ? data?.refusals.at(-1)?.referredForProtection : undefined;
 }

@@ -8,6 +8,7 @@ import { useRules } from '../../shared/rules/rules.js';
 import { useBecause } from '../travellers/who-travels.js';
 import { WORLD } from '../../countries/world/area.js';
 import { OF_COUNTRY_DATA } from './assessment.js';
+import { isProhibited } from './bars.js';
 import type { Step } from './easiest-options.js';
 import { Waiver } from './waiver.js';
 import { isAuthority } from '../officer/worklist-filter.js';
@@ -34,16 +35,19 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
   const because = reviewed?.because ?? [];
   // The usual remedy asks for papers that may all be there.
   const isFoundAgainst = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
+  // No document for another safeguard could make a prohibited return possible.
+  const isSettled = planned.state === 'refused' && planned.openSafeguards.some(({ bar }) => bar === 'adverse');
+  const mustRefuse = open.bar === 'adverse' || isProhibited(planned) || isSettled;
   const remedy = (): string => {
-    if (open.bar === 'adverse') return t('case-page:next.bar-adverse');
+    if (mustRefuse) return t('case-page:next.bar-adverse');
     if (isFoundAgainst) return t('safeguard.finding');
     return open.standing === 'unanswered' && OF_COUNTRY_DATA.has(open.code)
       ? t('case-page:next.country-data')
       : wordingOf(open.code, 'remedy', open.nextStep);
   };
-  const [shortest = [], ...others] = ways;
+  const [shortest = [], ...others] = mustRefuse ? [] : ways;
   const { roles } = useMe();
-  const mayLift = isAuthority(roles) && open.lift !== null;
+  const mayLift = isAuthority(roles) && open.lift !== null && !mustRefuse;
   return (
     <Stack gap="sm">
       <Text>{wordingOf(open.code, 'question', open.question ?? '')}</Text>
@@ -63,11 +67,11 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
           )}
         </div>
       )}
-      <Text fw={600}>{t('safeguard.way')}</Text>
-      {shortest.length === 0 || open.bar === 'adverse' ? (
-        <Text>{remedy()}</Text>
-      ) : (
-        <SafeguardOption planned={planned} safeguard={open.code} way={shortest} />
+      {!isSettled && (
+        <>
+          <Text fw={600}>{t('safeguard.way')}</Text>
+          {shortest.length === 0 ? <Text>{remedy()}</Text> : <SafeguardOption planned={planned} safeguard={open.code} way={shortest} />}
+        </>
       )}
       {others.length > 0 && !isWider && (
         <Button variant="subtle" w="fit-content" onClick={() => widen(true)}>

@@ -35,6 +35,8 @@ interface Cell {
 function detailsOf({ row, words: { t, titleOf } }: Cell): string {
   const { state, reasons, progress, nextStep, turnOf } = row;
   if (nextStep?.action === 'refuse') return t('worklist.prohibited');
+  if (nextStep?.awaitedBars !== undefined)
+    return t('worklist.must-wait', { bars: nextStep.awaitedBars.map((code) => titleOf(code)).join(comma()) });
   if (isBeingAssessed(row) || nextStep?.action === 'task') return t('worklist.tasks', { done: progress.done, total: progress.total });
   if (state === 'ready-for-decision' && reasons.includes('T-09')) return t('worklist.cooling-off');
   if (state === 'ready-for-decision' && reasons.includes('T-06') && nextStep === null) return t('view.second');
@@ -46,8 +48,9 @@ function detailsOf({ row, words: { t, titleOf } }: Cell): string {
   return isCounted ? t('safeguards.title', { count: open.length }) : open.map((code) => titleOf(code)).join(comma());
 }
 
-function stepOf({ row: { nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
+function stepOf({ row: { state, nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
   if (turnOf === 'nobody') return '';
+  if (state === 'refused' && nextStep?.action === 'none') return t('step.referred');
   // A task that an operator added to the rule file has no translation, and shows its id.
   if (nextStep?.task != null) return t('step.task', { task: t(`app:tasks/task.${nextStep.task}`, { defaultValue: nextStep.task }) });
   if (nextStep !== null && nextStep.action !== 'wait' && nextStep.action !== 'none') return t(`step.${nextStep.action}` as 'step.notify');
@@ -60,7 +63,7 @@ function NextStep(cell: Cell) {
   const { yourTurn, news } = cell.row;
   return (
     <>
-      {yourTurn ? (
+      {yourTurn && cell.row.nextStep?.action !== 'none' ? (
         <strong className="toned" data-tone="info">
           {stepOf(cell)}
         </strong>

@@ -13,6 +13,7 @@ import { FailedUploads } from '../case/failed-uploads.js';
 import { Headline } from '../case/headline.js';
 import { hasEnded, OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { RefusalVerdict } from '../case/refusal-verdict.js';
 import { RiskLevels } from '../case/risk-levels.js';
 import { Safeguards } from '../case/safeguards.js';
 import { ActiveStop, NewStop } from '../case/stop.js';
@@ -71,7 +72,11 @@ function Overview({ planned, rights, refetch }: Props) {
   const tab = OVER.has(state) ? 'history' : rights.recordsFindings ? 'tasks' : 'review';
   return (
     <>
-      <CaseVerdict planned={planned} next={{ label: t(`go.${tab}`), href: tabPath(caseRef, tab) }} />
+      {planned.turn.about === 'refused' ? (
+        <RefusalVerdict planned={planned} />
+      ) : (
+        <CaseVerdict planned={planned} next={{ label: t(`go.${tab}`), href: tabPath(caseRef, tab) }} />
+      )}
       <div className="case-cards">
         {rights.mayObject && isContestable(planned) && <Objection planned={planned} onDone={refetch} />}
         {rights.mayStop && <ActiveStop planned={planned} />}

@@ -7,6 +7,7 @@ import { api } from '../../shared/api/client.js';
 import { LANGUAGES } from '../../shared/app/language.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
+import { useIsReferredForProtection } from '../case/referring.js';
 import { useJourneyDetails } from '../journey/journey-details.js';
 import { useTravel } from '../journey/travel.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
@@ -25,7 +26,7 @@ import { useWords } from './words.js';
 
 const isWritten = (code: string): code is Language => Object.hasOwn(LANGUAGES, code);
 
-function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about' | 'authority' | 'translated'> }) {
+function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about' | 'authority' | 'translated' | 'isReferred'> }) {
   const { t, i18n } = useTranslation(['papers', 'journey']);
   const own = i18n.language as Language;
   const { planned, journey, letter } = content;
@@ -39,6 +40,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
   const about = travels ? chosen : 'decision';
   const [ownWords, theirWords] = [useWords(own), useWords(theirs)];
   const { caseRef, revision } = planned;
+  const isReferred = useIsReferredForProtection(planned, letter.outcome === 'refused') === true;
   const authority = useOrganisations()(planned.authority);
   // Of one decision, in one language. Never sent: named by the short reference, it holds up no news of the case (`isTypedAbout`).
   const [translated, translate, forget] = useKept(`translated ${caseRef.slice(-8)} ${letter.decidedAt} ${theirs}`, '');
@@ -95,7 +97,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
           <Letter
             key={language}
             words={language === theirs ? theirWords : ownWords}
-            content={{ ...content, about, authority, translated: language === own ? '' : translated }}
+            content={{ ...content, about, authority, isReferred, translated: language === own ? '' : translated }}
           />
         ))}
       </SimpleGrid>

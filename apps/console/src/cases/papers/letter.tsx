@@ -5,6 +5,7 @@ import { withFailedCheck } from '../../shared/reasons/failed-check.js';
 import type { Journey } from '../journey/legs.js';
 import { nameOfPartner } from '../journey/travel.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { Grounds } from './grounds.js';
 import type { Words } from './words.js';
 
 export interface LetterContent {
@@ -18,6 +19,8 @@ export interface LetterContent {
   readonly authority: string;
   /** Why, in the language of the person, as whoever hands over the letter had it translated; empty: nobody has. */
   readonly translated: string;
+  /** The refusal also referred the person for protection. */
+  readonly isReferred: boolean;
   /** Of the person; empty where nobody recorded one. */
   readonly name: string;
   /** The one about the journey crosses the border with her: it says nothing of why she is helped, or how (SG-41). */
@@ -31,7 +34,7 @@ interface WhyProps {
   readonly translated: string;
 }
 
-function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
+function Why({ words: { t, cause }, letter, translated }: WhyProps) {
   const reasons = translated === '' ? letter.reasons : [translated];
   return (
     <>
@@ -51,16 +54,6 @@ function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
             </Text>
           ))}
           {translated === '' && <Text size="sm">{t('their-words')}</Text>}
-        </>
-      )}
-      {letter.openSafeguards.length > 0 && (
-        <>
-          <Text>{t('stands')}</Text>
-          <List>
-            {letter.openSafeguards.map((code) => (
-              <List.Item key={code}>{term(code)}</List.Item>
-            ))}
-          </List>
         </>
       )}
     </>
@@ -181,6 +174,15 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       {name !== '' && <Text>{t('dear', { name })}</Text>}
       <Text>{about === 'journey' ? t('what.journey', { to }) : t(`what.${outcome}`, { to, day: day(letter.decidedAt) })}</Text>
       {about === 'decision' && <Why words={words} letter={letter} translated={translated} />}
+      {about === 'decision' && (
+        <Grounds
+          words={words}
+          planned={planned}
+          codes={letter.openSafeguards}
+          isRefused={outcome === 'refused'}
+          isReferred={content.isReferred}
+        />
+      )}
       {about === 'decision' && outcome === 'approved' && <Arrival words={words} content={content} />}
       {about === 'journey' && <Legs words={words} content={content} />}
       {about === 'journey' && <Reception words={words} content={content} />}

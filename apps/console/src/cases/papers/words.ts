@@ -13,6 +13,8 @@ export interface Words {
   readonly language: Language;
   readonly direction: 'ltr' | 'rtl';
   readonly t: (key: Key, places?: Readonly<Record<string, string | number>>) => string;
+  /** A text of another catalogue that `useWords` loads, as `namespace:key`. */
+  readonly shared: (key: string, places?: Readonly<Record<string, string>>) => string;
   readonly term: (code: string) => string;
   readonly cause: (code: string) => string;
   readonly day: (value: string) => string;
@@ -31,6 +33,7 @@ function wordsIn(language: Language): Words {
     language,
     direction: directionOf(language),
     t: (key, places) => t(`papers:${key}`, places),
+    shared: t,
     term: (code) => t(`terms:${code}`),
     cause: causesIn(language),
     day: (value) => day.format(new Date(`${value.slice(0, 10)}T00:00:00Z`)),
@@ -47,7 +50,7 @@ export function useWords(language: Language): Words | undefined {
     queryKey: ['words', language],
     staleTime: Infinity,
     queryFn: async () => {
-      await i18next.loadNamespaces(['papers', 'reasons', 'terms', 'facts']);
+      await i18next.loadNamespaces(['papers', 'reasons', 'terms', 'facts', 'case-page', 'outcome']);
       await i18next.loadLanguages(language);
       return language;
     },

@@ -22572,6 +22572,7 @@ export interface components {
              */
             action: "register" | "refuse" | "legal-bar" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "refer" | "wait" | "none";
             task: string | null;
+            awaitedBars?: string[];
         };
         ListedReferralView: {
             /** Format: uuid */

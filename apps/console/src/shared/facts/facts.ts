@@ -33,7 +33,9 @@ export function useFacts() {
     const fact = `${subject}: ${found.join(comma())}`;
     if (evidence === undefined || evidenceState === undefined) return fact;
     const paper = `${nameOf(evidence)}: ${t(`facts:state.${evidenceState}`)}`;
-    return expression.includes('(EV-') ? paper : `${fact} (${paper})`;
+    // An adverse document leaves its fact unknown, which would read as missing information.
+    const isOnlyAdverse = evidenceState === 'adverse' && (value ?? 'unknown') === 'unknown';
+    return expression.includes('(EV-') || isOnlyAdverse ? paper : `${fact} (${paper})`;
   };
   return { nameOf, questionOf, answerOf, whoOf, becauseOf };
 }

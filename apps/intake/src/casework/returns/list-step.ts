@@ -30,6 +30,7 @@ type Action = (typeof LIST_STEPS)[number];
 export interface ListStep {
   readonly action: Action;
   readonly task: string | null;
+  readonly awaitedBars?: readonly string[];
 }
 
 /** What the list stores about a case's turn. */
@@ -39,10 +40,10 @@ export interface StoredTurn {
   readonly turnOf: string;
   /** Null unless it is the turn of an officer or a senior officer. */
   readonly turnAbout: TurnAbout | null;
-  /** The ground of a legal bar is stated, such as an open appeal. */
-  readonly hasStatedBar: boolean;
-  /** Set while a return is approved. */
-  readonly travelStep: 'notify' | 'itinerary' | 'depart' | null;
+  /** The legal bars whose ground is stated, such as an open appeal. */
+  readonly statedBars: readonly string[];
+  /** Set while a return is approved, or refused with a referral for protection. */
+  readonly travelStep: 'notify' | 'itinerary' | 'depart' | 'none' | null;
 }
 
 const BY_TURN: Partial<Record<TurnAbout, Action>> = {
@@ -82,7 +83,7 @@ interface Assessment {
 /** The authority's next step, as the main button of the case page would name it. `assessment` is undefined for a draft. */
 export function listStepOf(turn: StoredTurn, assessment: Assessment | undefined, roles: readonly string[]): ListStep {
   const step = (action: Action): ListStep => ({ action, task: null });
-  const { state, turnOf, turnAbout, travelStep } = turn;
+  const { state, turnOf, turnAbout, travelStep, statedBars } = turn;
   if (state === 'draft') return step('register');
   if (turnOf === 'nobody') return step('none');
   const own = travelStep ?? (turnAbout === null ? undefined : BY_TURN[turnAbout]);
@@ -90,8 +91,9 @@ export function listStepOf(turn: StoredTurn, assessment: Assessment | undefined,
   if (!BEFORE_DECISION.includes(state)) return step('wait');
   // No task can remove a legal bar.
   if (isProhibited(turn, assessment?.review)) return step('refuse');
+  const awaited = statedBars.length > 0 && { awaitedBars: statedBars };
   const task = assessment?.tasks.find((each) => canStart(each, roles));
-  if (task !== undefined && !turn.reasons.includes('G-08')) return { action: 'task', task: task.id };
-  if (turn.hasStatedBar) return step('legal-bar');
+  if (task !== undefined && !turn.reasons.includes('G-08')) return { action: 'task', task: task.id, ...awaited };
+  if (statedBars.length > 0) return step('legal-bar');
   return step(turnAbout === null ? 'wait' : 'safeguards');
 }

@@ -123,8 +123,19 @@ const newsFor = (reader: string): string => `
      FROM case_look l WHERE l.return_id = p.return_id AND l.user_id = ${reader}),
     (SELECT ARRAY['never-opened'] FROM act s WHERE p.responsible_officer = ${reader} AND s.return_id = p.return_id AND s.kind = 'submit' AND s.recorded_by <> ${reader} LIMIT 1))`;
 
+/** After a refusal that referred the person for protection, only the notification is left. Null after any other refusal. */
+const STEP_AFTER_REFERRAL = `(
+  SELECT CASE WHEN (a.payload @> '{"referredForProtection": true}') IS NOT TRUE THEN NULL
+              WHEN (SELECT n.understood FROM notified n
+                     WHERE n.return_id = p.return_id AND (n.decision_revision, n.attempt) = (d.revision, d.attempt)
+                       AND 'person' = ANY (n.told) AND NOT is_retracted(p.return_id, n.act_id)
+                     ORDER BY n.notified_id DESC LIMIT 1) THEN 'none'
+              ELSE 'notify' END
+    FROM decision d JOIN act a ON a.act_id = d.act_id
+   WHERE d.return_id = p.return_id AND d.outcome = 'refuse' ORDER BY d.revision DESC, d.attempt DESC LIMIT 1)`;
+
 /** How far an approved return has come. The case page knows more, such as that a lawyer is still to be notified. */
-const TRAVEL_STEP = `CASE WHEN p.state <> 'approved' THEN NULL
+const TRAVEL_STEP = `CASE WHEN p.state = 'refused' THEN ${STEP_AFTER_REFERRAL} WHEN p.state <> 'approved' THEN NULL
   WHEN NOT EXISTS (SELECT FROM notified n WHERE n.return_id = p.return_id AND n.understood
                       AND (n.decision_revision, n.attempt) = (SELECT d.revision, d.attempt FROM decision d WHERE d.return_id = p.return_id
                                                                ORDER BY d.revision DESC, d.attempt DESC LIMIT 1)
@@ -233,7 +244,8 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
             v.destination_country AS "destinationCountry",
             v.destination_region AS "destinationRegion", v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest",
             nullif(v.facts ->> 'returnBasis', 'unknown') AS "returnBasis", ${HAS_CHILD} AS "hasChild",
-            EXISTS (SELECT FROM unnest(p.attention) AS alert (key) WHERE alert.key LIKE 'AL-02#_%') AS "hasStatedBar",
+            ARRAY(SELECT unnest(string_to_array(split_part(alert.key, '#', 2), '+'))
+                    FROM unnest(p.attention) AS alert (key) WHERE alert.key LIKE 'AL-02#_%') AS "statedBars",
             p.turn_about AS "turnAbout", ${'organisation' in filter.of ? TRAVEL_STEP : 'NULL'} AS "travelStep",
             ${LEVEL} AS level, ${KNOWN_LEVEL} AS "knownLevel", ${newsFor(reader)} AS news, ${order.position(rank)} AS position
        FROM (SELECT p.* FROM (${candidates(filter, { place, reader, roles, limit, rank })}) p ORDER BY ${order.by(rank)} LIMIT ${limit}) p

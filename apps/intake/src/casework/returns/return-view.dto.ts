@@ -67,6 +67,8 @@ export class ListStepView implements ListStep {
   @ApiProperty({ enum: LIST_STEPS, description: '`wait`: see `turnOf`' }) action!: ListStep['action'];
   /** The id of the task, for the action `task`. */
   @ApiProperty({ type: String, nullable: true }) task!: string | null;
+  /** Beside a task: the legal bars that the return must wait for, such as a pending asylum claim. */
+  @ApiProperty({ type: [String], required: false }) awaitedBars?: readonly string[];
 }
 
 export class ReturnSummary {

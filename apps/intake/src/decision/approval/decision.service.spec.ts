@@ -521,6 +521,15 @@ describe('refusal', () => {
     });
     const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}/decision`);
     expect(body.refusals).toMatchObject([{ referredForProtection: true }]);
+
+    const listedStep = async () => (await intake.get('olga.officer', `/api/returns?q=${file.caseRef}`)).body.items[0].nextStep.action;
+    const notify = (whom: string) =>
+      intake.act('olga.officer', file, 'notified', { told: [whom], language: 'sq', understood: true, copyHandedOver: true });
+    expect(await listedStep()).toBe('notify');
+    await notify('representative');
+    expect(await listedStep()).toBe('notify');
+    await notify('person');
+    expect(await listedStep()).toBe('none');
   });
 
   test('ends an approval, and a later revision opens the case again without it', async () => {
