@@ -78,7 +78,8 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
 
   const person = (n: number): object => ({
     names: [{ given: WORD, family: `${WORD}${String.fromCharCode(97 + (n % 26))}${String(n)}` }],
-    birthDate: BORN,
+    // With one birth date, these similar names would be held as one person, and their support requests paused.
+    birthDate: n === 0 || n > CASES ? BORN : new Date(Date.parse(BORN) + n * 123 * 86_400_000).toISOString().slice(0, 10),
     birthPlace: WORD,
     numbers: [{ kind: 'passport', number: `${NUMBER}${String(n)}` }],
     documents: [{ kind: 'travel-document', number: `X${NUMBER}${String(n)}` }],

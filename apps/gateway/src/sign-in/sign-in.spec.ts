@@ -1,3 +1,4 @@
+import { AuditLogWorker } from '@safeguard/audit';
 import { accountMark } from '@safeguard/contracts';
 import { Browser, until } from '@safeguard/testing';
 import { spawnSync } from 'node:child_process';
@@ -353,7 +354,7 @@ describe('signing in with a browser', () => {
     const one = await world.signIn('omar.officer');
     const other = await world.signIn('omar.officer');
     const bystander = await world.signIn('olga.officer');
-    const replica = await world.startGateway({ GATEWAY_HEARTBEAT_SECONDS: '1' });
+    const replica = await world.startGateway();
     const listen = async (browser: Browser, address = world.address) => {
       const cookie = `${SESSION}=${secretOf(browser)}`;
       const stream = await fetch(`${address}/api/alerts/stream`, { headers: { cookie } });
@@ -371,6 +372,7 @@ describe('signing in with a browser', () => {
     const there = await listen(other.browser, await replica.getUrl());
     const others = await listen(bystander.browser);
     expect((await world.post(one, '/auth/sign-out-everywhere')).status).toBe(200);
+    await replica.get(SessionUpkeep).runDue();
     await until(() => Promise.resolve(here.ended && there.ended));
     expect(others.ended).toBe(false);
     expect(await problem(await returns(other.browser))).toBe('401 /problems/session-ended');
@@ -531,7 +533,8 @@ describe('signing in with a browser', () => {
     await expect(rows(forged, [], role)).rejects.toThrow(/row-level security/);
 
     const { browser } = await world.signIn('ada.auditor');
-    await until(async () => (await rows('SELECT FROM audit_pending')).length === 0, 20_000, 'every entry to be numbered');
+    await world.gateway.get(AuditLogWorker).runDue();
+    expect(await rows('SELECT FROM audit_pending')).toEqual([]);
     const withoutTriggers = `${world.store.database.superUrl}?options=-csession_replication_role%3Dreplica`;
     const [changed] = await rows<{ entry: string }>(
       `UPDATE audit_entry SET subject = 'nobody' WHERE audit_entry_id = (SELECT max(audit_entry_id) FROM audit_entry)
