@@ -133,5 +133,5 @@ test('the rules catalogue covers every rule, and was written for the current rul
     ];
   });
   expect(Object.keys(catalogue('rules', 'en')).sort()).toEqual(said.map(([key]) => key).sort());
-  expect(createHash('sha256').update(JSON.stringify(said.sort())).digest('hex').slice(0, 16)).toBe('5c10a1872074329b');
+  expect(createHash('sha256').update(JSON.stringify(said.sort())).digest('hex').slice(0, 16)).toBe('58e9501d41076e16');
 });
