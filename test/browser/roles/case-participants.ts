@@ -89,7 +89,7 @@ export function participantJourneys(scene: () => Scene): void {
     const declined = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${other}/service-choices`, declined, 1)).status).toBe(200);
     await openTab(page, 'support');
-    await page.getByRole('row', { name: 'Legal aid at the destination Declined by the person' }).waitFor();
+    await page.getByRole('row', { name: 'Legal aid Declined by the person' }).waitFor();
     const report = await consoles.at('olga.officer', `/returns/${other}/report`);
     await report
       .getByRole('listitem')

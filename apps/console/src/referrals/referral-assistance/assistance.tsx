@@ -26,16 +26,9 @@ const TONES = {
   ended: 'neutral',
 } as const;
 
-/** Two services are otherwise named "at the destination". This assistance is given in the host country. */
-function useServiceName(): (code: (typeof HOST_SERVICES)[number]) => string {
-  const { t } = useTranslation(['referral-assistance', 'terms']);
-  return (code) => (code === 'SV-13' || code === 'SV-16' ? t(`service.${code}`) : t(`terms:${code}`));
-}
-
 function RequestCard({ referral, request }: SectionProps & { readonly request: Request }) {
   const { t } = useTranslation(['referral-assistance', 'terms']);
   const format = useFormat();
-  const serviceName = useServiceName();
   const { reasons } = useCommonFields();
   const { assistanceId, number, state, from, until, services, providers, nobodyFor, urgent, region, lost } = request;
   const providerOf = (code: Request['services'][number]): string =>
@@ -53,7 +46,7 @@ function RequestCard({ referral, request }: SectionProps & { readonly request: R
       )}
       <dl className="case-summary">
         {services.map((code) => (
-          <SummaryRow key={code} name={serviceName(code)}>
+          <SummaryRow key={code} name={t(`terms:${code}`)}>
             <bdi>{providerOf(code)}</bdi>
           </SummaryRow>
         ))}
@@ -77,7 +70,6 @@ function RequestCard({ referral, request }: SectionProps & { readonly request: R
 
 function NewRequest({ referral, found: { proposal, country, sharesContact, items } }: SectionProps & { readonly found: Requests }) {
   const { t } = useTranslation(['referral-assistance', 'terms']);
-  const serviceName = useServiceName();
   const regions = districtsOf(country);
   return (
     <Card title={t('title')}>
@@ -99,7 +91,7 @@ function NewRequest({ referral, found: { proposal, country, sharesContact, items
                   name: 'services',
                   kind: 'choices',
                   label: t('services'),
-                  options: optionsOf(HOST_SERVICES, serviceName),
+                  options: optionsOf(HOST_SERVICES, (code) => t(`terms:${code}`)),
                 },
                 { name: 'urgent', kind: 'flag', label: t('urgent'), hint: t('urgent.hint') },
                 { name: 'children', kind: 'count', label: t('children'), isOptional: true },
