@@ -9,8 +9,24 @@ import { addressOf, ALIKE, SCREENS } from './screens.js';
 const { SCREENSHOTS_FOLDER: folder = 'docs/screens', SCREENSHOTS_LOOK = '{}', SCREENSHOTS_ONLY = '' } = process.env;
 const look = JSON.parse(SCREENSHOTS_LOOK) as { language?: string; scheme?: 'light' | 'dark'; width?: number };
 
+/** Parts of a screen load after its heading. This resolves once the page has fetched nothing for a moment. */
+const HAS_LOADED = `new Promise((resolve) => {
+  let timer = setTimeout(resolve, 700);
+  new PerformanceObserver(() => {
+    clearTimeout(timer);
+    timer = setTimeout(resolve, 700);
+  }).observe({ type: 'resource' });
+})`;
+
+/** The generated names of other tests would distract in a picture. */
+const named = (body: object, given: string, family: string): object => ({
+  ...body,
+  persons: [{ role: 'principal', ageBand: '21-29', identity: { names: [{ given, family }], birthDate: '2001-05-06' } }],
+});
+
 /** Small enough to keep beside the text; as a PNG where somebody wants to look closely. */
 async function picture(page: Page, name: string): Promise<void> {
+  await page.evaluate(HAS_LOADED);
   await page.evaluate('document.fonts.ready');
   if (folder !== 'docs/screens') {
     await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
@@ -28,12 +44,16 @@ test('a picture of every screen', async () => {
     await mkdir(folder, { recursive: true });
     const blocked = await registered(
       mesh,
-      baselineCase(mesh, { facts: { threatsReceived: 'yes', seriousIllness: 'unknown' }, without: ['EV-17', 'EV-04'] }),
+      named(
+        baselineCase(mesh, { facts: { threatsReceived: 'yes', seriousIllness: 'unknown' }, without: ['EV-17', 'EV-04'] }),
+        'Mirela',
+        'Dorvani',
+      ),
     );
     await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB' } }));
     await registered(mesh, baselineCase(mesh, { without: ['EV-12'] }));
     await inState(mesh, await registered(mesh, baselineCase(mesh)), 'awaiting-support');
-    const approved = await ready(mesh);
+    const approved = await ready(mesh, named(baselineCase(mesh), 'Teuta', 'Lesmiri'));
     const reasons = 'Every safeguard is satisfied and support is confirmed.';
     await mesh.send('olga.officer', 'post', `/api/returns/${approved}/decision`, { outcome: 'approve', reasons }, 1);
     await inState(mesh, blocked, 'blocked');
