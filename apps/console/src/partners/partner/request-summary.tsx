@@ -84,7 +84,9 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
       )}
       <Line name={t('request.accessible')}>{fields.accessible}</Line>
       <Line name={t('request.excluded')}>{fields.excluded}</Line>
-      <Line name={t('request.funding')}>{request.host === undefined && !(request.paused && request.funding === null) ? fields.funding : null}</Line>
+      <Line name={t('request.funding')}>
+        {request.host === undefined && !(request.paused && request.funding === null) ? fields.funding : null}
+      </Line>
       <Line name={t('request.phone')}>{request.contactPhone == null ? null : <bdi dir="ltr">{request.contactPhone}</bdi>}</Line>
     </Stack>
   );
