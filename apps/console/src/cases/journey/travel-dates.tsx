@@ -68,7 +68,7 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
   const plan = useMovablePlan(planned);
   const outgrown = earliest < recorded.earliest || latest > recorded.latest ? plan : undefined;
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
-  const today = new Date().toISOString().slice(0, 10);
+  const [today] = useState(() => new Date().toISOString().slice(0, 10));
   const end = (): void => {
     forget();
     close();
