@@ -75,7 +75,7 @@ describe('the case page', () => {
     const told = { told: ['person'], language: 'sq', understood: true, copyHandedOver: true };
     await sent(mesh, 'olga.officer', `/api/returns/${caseRef}/notified`, told, 1);
     await offers(page, 'plan').click();
-    await page.locator('#departure:focus').waitFor();
+    await page.locator('#next-travel-step:focus').waitFor();
     await sent(mesh, 'olga.officer', '/api/journeys', { legs: legsTo(mesh, 'Day desk'), returns: [caseRef] });
     await openTab(page, 'overview');
     await page.reload(); // a journey booked through the API sends no live update

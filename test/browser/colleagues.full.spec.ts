@@ -32,7 +32,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
         await findsNothing(page, what, JSON.stringify(look));
         const isDark = look.scheme === 'dark';
         expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe(
-          isDark ? 'rgb(20, 25, 31)' : 'rgb(255, 255, 255)',
+          isDark ? 'rgb(36, 36, 36)' : 'rgb(255, 255, 255)',
         );
         await page.context().close();
       }

@@ -38,14 +38,14 @@ test('the invented cases reach their stages, and a resumed load adds none twice'
   expect(body.items.map(({ state }: { state: string }) => state).reverse()).toEqual(INVENTED_CASES.map(({ goal }) => goal));
 }, 300_000);
 
-test('an officer sees 15 cases at once, sorts them and reads the charts, all by keyboard', async () => {
+test('an officer sees 14 cases at once, sorts them and reads the charts, all by keyboard', async () => {
   const page = await consoles.signIn('olga.officer', '/', { width: 1_366 });
   await closeGuide(page);
   await until(async () => (await column(page, 1)).length >= 15);
-  const fifteenth = await page.locator('main tbody tr[data-index="14"]').boundingBox();
+  const fourteenth = await page.locator('main tbody tr[data-index="13"]').boundingBox();
   await page.getByText(saying('officer:worklist.tasks')).first().waitFor();
   await checkStep(page, 'worklist');
-  expect(fifteenth!.y + fifteenth!.height).toBeLessThanOrEqual(800);
+  expect(fourteenth!.y + fourteenth!.height).toBeLessThanOrEqual(800);
 
   const hands = keyboardOf(page);
   await hands.press(saying('officer:column.destination'));

@@ -378,7 +378,7 @@ describe('an officer’s casework', () => {
       )) as [{ count: number }];
       await page.getByRole('option', { name: `All (${led.count})` }).waitFor({ state: 'attached' });
       await page
-        .getByRole('cell', { name: /^(Partner coordinator|Physician|Counsellor|Officer)$/ })
+        .getByRole('cell', { name: /^(Waiting for|Task): / })
         .first()
         .waitFor();
       // Each says why it does not go on.

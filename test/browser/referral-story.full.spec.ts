@@ -78,7 +78,7 @@ async function aShelterConfirms(): Promise<void> {
   await check(carla, 'shelter');
   await carla.click(carla.page.getByRole('button', { name: saying('partner:request.yes') }));
   await konrad.page.getByText(saying('referral-assistance:state.confirmed')).first().waitFor();
-  await konrad.page.getByRole('term').getByText(saying('referral-assistance:service.SV-16')).waitFor();
+  await konrad.page.getByRole('term').getByText(saying('terms:SV-16')).waitFor();
   await check(konrad, 'assistance');
 }
 
