@@ -5,7 +5,7 @@ import { PAGE_POLICY } from '../../apps/gateway/src/page/show-page.service.js';
 import { choicePage } from '../../apps/gateway/src/sign-in/sign-in-pages.js';
 import type { DemoUserName } from '@safeguard/identity';
 import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
-import type { Route } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { baselineCase, dayFrom, inState, ready, registered } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
 import { barriers, ConsoleInBrowser, show } from './browser.js';
@@ -25,6 +25,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
 
   test('whoever has no account finds no barrier in what they are shown: light, or in the dark in Arabic on a phone', async () => {
     const pages = await pagesWithoutAccount(consoles.mesh);
+    const headerColour = (page: Page) => page.getByRole('banner').evaluate((header) => getComputedStyle(header).backgroundColor);
+    const signedIn = await consoles.signIn('fiona.responder', '/refer');
+    const consoleColour = await headerColour(signedIn);
+    await signedIn.context().close();
     for (const [what, address] of Object.entries(pages))
       for (const look of LOOKS) {
         const page = await consoles.visit(address, look);
@@ -34,6 +38,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
         expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe(
           isDark ? 'rgb(36, 36, 36)' : 'rgb(255, 255, 255)',
         );
+        if (what === 'sign-in') expect(await headerColour(page)).toBe(consoleColour);
         await page.context().close();
       }
     // As a browser sends it that does not look for what is missing.

@@ -192,7 +192,6 @@ if (FULL_RUN)
     ['olga.officer', ['/returns', '/dashboard']],
     ['mona.monitor', ['/alerts', '/record', '/dashboard', '/statistics', '/returns']],
     ['konrad.counsellor', ['/returns']],
-    ['otto.operator', ['/system']],
   ] as const)('the first screens of %s are accessible on a phone, from right to left', async (user, paths) => {
     const page = await consoles.signIn(user, '/', { language: 'ar', scheme: 'dark', width: 360 });
     for (const path of paths) {

@@ -68,14 +68,3 @@ test('a form keeps its input across navigation and a refusal, and links to the r
   await form.waitFor({ state: 'detached' });
   await page.getByText('1994', { exact: true }).waitFor();
 });
-
-test.each([
-  ['en', 'light', 1_200],
-  ['ar', 'dark', 360],
-] as const)('the sign-in page in %s has the console’s header, and is accessible', async (language, scheme, width) => {
-  const colourOf = (page: Page) => page.getByRole('banner').evaluate((header) => getComputedStyle(header).backgroundColor);
-  const page = await consoles.visit('/auth/sign-in', { language, scheme, width });
-  await page.getByRole('heading', { level: 1 }).waitFor();
-  await checkStep(page, `sign-in-${language}`);
-  expect(await colourOf(page)).toBe(await colourOf(await consoles.at('fiona.responder', '/refer')));
-});
