@@ -1,7 +1,7 @@
 /**
  * `npm run demo`: takes two invented cases (demo-cases.json) through the public API and describes each step. One is approved; the other
  * is blocked and refused. A second run on the same day continues them, because each has a file number and each write an idempotency key.
- * Then it tells the story of a new referral (apps/demonstration).
+ * Then it tells two new stories (apps/demonstration): a referral, and a gate check with a monitor's report.
  */
 import './build/check-node.mjs';
 import { spawnSync } from 'node:child_process';
@@ -12,7 +12,8 @@ import { pause } from './runtime/processes.mjs';
 import { paint, say } from './runtime/progress.mjs';
 import { demoToken, NoDemonstration, runningMesh } from './runtime/running-system.mjs';
 
-const { baseline, cases } = JSON.parse(readFileSync(new URL('./demo-cases.json', import.meta.url), 'utf8'));
+const CASES_FILE = fileURLToPath(new URL('./demo-cases.json', import.meta.url));
+const { baseline, cases } = JSON.parse(readFileSync(CASES_FILE, 'utf8'));
 /** Read from the source, because a clone used with Docker Compose has no build. */
 const catalogue = (name) =>
   JSON.parse(readFileSync(new URL(`../../libs/contracts/src/vocabulary/strings/${name}/en.json`, import.meta.url), 'utf8'));
@@ -239,15 +240,15 @@ async function tellAlerts(mesh) {
   for (const { code, severity } of items.slice(0, 6)) detail(`${severity.padEnd(9)}${ALERTS[`alert.${code}`]}`);
 }
 
-function playReferral({ address, issuer }) {
+function playStory({ address, issuer }, story) {
   const program = fileURLToPath(new URL('../../dist/apps/demonstration/src/story.command.js', import.meta.url));
   if (!existsSync(program)) return tell('This story needs a build. Run npm run build, then npm run demo again.');
-  if (spawnSync(process.execPath, [program, address, issuer], { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
+  if (spawnSync(process.execPath, [program, address, issuer, CASES_FILE, story], { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
 }
 
 async function main() {
   const mesh = runningMesh();
-  title('Return Safeguard: from registration to decision, with invented cases');
+  title('Return Safeguard: from registration to the gate, with invented cases');
   tell(`Each step calls the public API at ${mesh.address} as a demonstration user.`);
   for (const [index, demoCase] of cases.entries()) {
     title(`${index + 1}. ${demoCase.title}`);
@@ -255,8 +256,10 @@ async function main() {
     await (demoCase.ends === 'approved' ? playApproval : playRefusal)(mesh, demoCase);
   }
   title(`${cases.length + 1}. A referral stops a removal`);
-  playReferral(mesh);
-  title(`${cases.length + 2}. Alerts`);
+  playStory(mesh, 'referral');
+  title(`${cases.length + 2}. The gate check stops a flight, and a monitor reports`);
+  playStory(mesh, 'gate');
+  title(`${cases.length + 3}. Alerts`);
   await tellAlerts(mesh);
   say();
 }

@@ -25,7 +25,7 @@ describe('commands people are told to type', () => {
     for (const [, file = ''] of command.matchAll(/node (\S+\.mjs)/g)) expect(() => readFileSync(file)).not.toThrow();
   });
 
-  test('npm run demo needs a build only for the referral story: beside Docker Compose the clone has none', () => {
+  test('npm run demo needs a build only for its last two stories: beside Docker Compose the clone has none', () => {
     const demo = readFileSync('deploy/local/demo.mjs', 'utf8');
     expect(demo.match(/\/dist\/[\w/.-]+/g)).toEqual(['/dist/apps/demonstration/src/story.command.js']);
     expect(demo).toContain('if (!existsSync(program)) return');

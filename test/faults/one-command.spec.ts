@@ -173,10 +173,13 @@ describe('npm start', () => {
     expect(told(/tries to approve it: (\d+ \S+)\./g)).toEqual(Array(2).fill('409 /problems/not-cleared'));
     expect(told(/(\S+) refuses it/g)).toEqual(['omar.officer']);
     expect(stdout).toMatch(/The return is held\.[^]*identificationStatus: confirmed, reflectionStatus: running/);
+    expect(stdout).toMatch(/The gate check says STOP[^]*2 observations and the gate check \(STOP\)[^]*sara\.senior must answer/);
+    const [gatePage] = told(/Open the escort's page yourself: (\S+)/g);
+    expect(await (await fetch(gatePage)).text()).toContain('Stop this return');
     // They are two people: the refusal of one halts nobody else.
     const headers = { authorization: `Bearer ${await system.token('olga.officer')}` };
     const { items } = (await (await fetch(`${system.address}/api/returns`, { headers })).json()) as { items: { state: string }[] };
-    expect(items.map(({ state }) => state)).toEqual(['blocked', 'refused', 'approved']);
+    expect(items.map(({ state }) => state)).toEqual(['approved', 'blocked', 'refused', 'approved']);
   });
 
   test('the letter to a partner without an account is kept, and the terminal says where', async () => {

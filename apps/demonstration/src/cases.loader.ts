@@ -60,19 +60,20 @@ export class CasesLoader {
     return failures;
   }
 
-  private async loadOne(invented: InventedCase, number: string): Promise<void> {
+  /** Takes one case to its goal, and returns its reference. `number` is its file number. */
+  async loadOne(invented: InventedCase, number: string): Promise<string> {
     const { goal, officer = 'olga.officer', access = [], objection } = invented;
     const { items } = await this.api.get<Page<Case>>(officer, `/api/returns?system=${FILE_SYSTEM}&number=${number}`);
     const body = registrationOf(invented, number, this.baseline, this.now());
     const { caseRef } = items[0] ?? (await this.api.post<Case>(officer, '/api/returns', body, number));
-    if (goal === 'draft') return;
+    if (goal === 'draft') return caseRef;
     const path = `/api/returns/${caseRef}`;
     for (const role of access)
       await this.api.post(officer, `${path}/access`, { userId: this.api.userIdOf(OUTSIDERS[role]), role }, `${number}-${role}`);
     if (objection !== undefined) await this.api.post(MONITOR, `${path}/objections`, { grounds: objection }, `${number}-objection`);
     for (let polls = 0; ; polls += 1) {
       const found = await this.api.get<Case>(officer, path);
-      if (found.state === goal) return;
+      if (found.state === goal) return caseRef;
       if (polls === MOST_POLLS) throw new Refused(`is ${found.state}, not ${goal}`);
       if (!(await this.advance(found, goal, officer))) await pause(POLL_MS);
     }

@@ -1,7 +1,8 @@
+import { randomInt } from 'node:crypto';
 import type { EvidenceKind, Facts, ReturnState } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 
-const DESTINATIONS = {
+export const DESTINATIONS = {
   tirana: { destinationCountry: 'AL', destinationRegion: 'AL-11', languages: ['sq', 'en'] },
   chisinau: { destinationCountry: 'MD', destinationRegion: 'MD-CU', languages: ['ro', 'en'] },
   tbilisi: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] },
@@ -92,3 +93,6 @@ export const INVENTED_CASES: readonly InventedCase[] = ROWS.map(([name, gender, 
   goal,
   facts: { ...DESTINATIONS[to], gender, ...more?.facts },
 }));
+
+/** Part of a name that differs each time, so that a story can be told again without matching an earlier person. */
+export const inventedWord = (): string => Array.from({ length: 6 }, () => `${'bdklmnrs'.charAt(randomInt(8))}a`).join('');

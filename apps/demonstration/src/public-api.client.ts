@@ -1,18 +1,35 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { DemoUserName } from '@safeguard/identity';
 
 /** The API refused a request. Any other error means that the system could not be reached. */
 export class Refused extends Error {}
 
 const SERVER_ERROR = 500;
+const [POLL_MS, MOST_POLLS] = [150, 200];
 
 const send = (url: string, request: RequestInit): Promise<Response> =>
   fetch(url, { ...request, redirect: 'error', signal: AbortSignal.timeout(120_000) });
 
-async function answerOf<T>(response: Response): Promise<T> {
+async function textOf(response: Response): Promise<string> {
   const text = await response.text();
-  if (response.ok) return (text === '' ? undefined : JSON.parse(text)) as T;
+  if (response.ok) return text;
   const message = `${new URL(response.url).pathname} answered ${String(response.status)} ${text}`;
   throw response.status >= SERVER_ERROR ? new Error(message) : new Refused(message);
+}
+
+async function answerOf<T>(response: Response): Promise<T> {
+  const text = await textOf(response);
+  return (text === '' ? undefined : JSON.parse(text)) as T;
+}
+
+/** Polls until `find` has a result, for about half a minute. */
+export async function waitFor<T>(what: string, find: () => Promise<T | undefined>): Promise<T> {
+  for (let polls = 0; polls < MOST_POLLS; polls += 1) {
+    const found = await find();
+    if (found !== undefined) return found;
+    await pause(POLL_MS);
+  }
+  throw new Refused(`Waited too long for ${what}.`);
 }
 
 /** Calls the gateway as a demonstration user. Only an issuer in demonstration mode gives these tokens. */
@@ -20,7 +37,7 @@ export class PublicApi {
   private readonly tokens = new Map<DemoUserName, string>();
 
   constructor(
-    private readonly address: string,
+    readonly address: string,
     private readonly issuer: string,
   ) {}
 
@@ -41,6 +58,12 @@ export class PublicApi {
       ...(revision === undefined ? {} : { 'if-match': `"${String(revision)}"` }),
     };
     return answerOf(await send(`${this.address}${path}`, { method: 'POST', headers, body: JSON.stringify(body) }));
+  }
+
+  /** Submits the form of a page that needs no account, and returns the resulting page. */
+  async submit(path: string, form: Record<string, string>): Promise<string> {
+    const response = await send(`${this.address}${path}`, { method: 'POST', body: new URLSearchParams(form) });
+    return textOf(response);
   }
 
   private async bearer(user: DemoUserName): Promise<string> {

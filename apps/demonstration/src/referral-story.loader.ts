@@ -1,8 +1,8 @@
-import { randomInt, randomUUID } from 'node:crypto';
-import { setTimeout as pause } from 'node:timers/promises';
+import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
+import { inventedWord } from './invented-cases.js';
 import { COUNSELLOR, FORCED_LABOUR, IDENTIFIER, LAWYER, PANEL_CONFIRMS } from './invented-referrals.js';
-import { Refused } from './public-api.client.js';
+import { waitFor } from './public-api.client.js';
 import type { PublicApi } from './public-api.client.js';
 import { invitationOf } from './referrals.loader.js';
 import { dayFrom } from './registration.js';
@@ -28,19 +28,6 @@ interface Page<T> {
 }
 
 const [RESPONDER, SHELTER, OFFICER] = ['fiona.responder', 'carla.coordinator', 'omar.officer'] as const;
-const [POLL_MS, MOST_POLLS] = [150, 200];
-
-/** Another person each time, so that the story can be told again. */
-const inventedWord = (): string => Array.from({ length: 6 }, () => `${'bdklmnrs'.charAt(randomInt(8))}a`).join('');
-
-async function waitFor<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  for (let polls = 0; polls < MOST_POLLS; polls += 1) {
-    const found = await look();
-    if (found !== undefined) return found;
-    await pause(POLL_MS);
-  }
-  throw new Refused(`Waited too long for ${what}.`);
-}
 
 /** The referral part of `npm run demo`: a referral holds a forced return, and then fills in its facts. */
 export class ReferralStory {
