@@ -6,7 +6,7 @@ import pg from 'pg';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
 import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { createVhost, startBroker } from '../../deploy/local/servers/rabbitmq.mjs';
-import { completeFile } from './complete-file.mjs';
+import { baselineOf, completeFile } from './complete-file.mjs';
 import { startMesh } from './mesh.mjs';
 
 const CASE_DATABASES = ['intake', 'country_risk', 'reintegration_partner', 'notification'];
@@ -31,7 +31,7 @@ export async function withFreshSystem({ repository, settings, nodeOptions = '' }
       adminUrl: database.url,
       amqpUrl: `${broker.url}/safeguard`,
       folder: join(folder, 'data'),
-      payload: Buffer.from(JSON.stringify(completeFile())),
+      payload: Buffer.from(JSON.stringify(completeFile(repository && (await baselineOf(repository))))),
     });
     cleanUps.push(() => system.stop());
     const poolOf = (name) => new pg.Pool({ connectionString: databaseUrl(database.url, `safeguard_${name}`) });
