@@ -55,8 +55,9 @@ export async function checkStep(page: Page, name: string): Promise<void> {
 /** Words without an end fit on a phone too. */
 export async function fitsOnPhone(page: Page, what: string): Promise<void> {
   await page.setViewportSize(NARROW);
-  expect({ what, found: await sticksOut(page) }).toEqual({ what, found: [] });
+  const found = await sticksOut(page);
   await page.setViewportSize(WIDE);
+  expect({ what, found }).toEqual({ what, found: [] });
 }
 
 /** Forwards and backwards, as the keyboard goes: each, or the label that stands for it, has to be seen, and not to lie under something else. */
@@ -76,8 +77,9 @@ const COVERED = `(() => {
 /** A laptop's screen at 400 % is as low as this: whatever has the focus is seen all the same (WCAG 2.4.11). */
 export async function focusIsSeen(page: Page, what: string): Promise<void> {
   await page.setViewportSize({ width: 320, height: 256 });
-  expect({ what, found: await page.evaluate(COVERED) }).toEqual({ what, found: [] });
+  const found = await page.evaluate(COVERED);
   await page.setViewportSize(NARROW);
+  expect({ what, found }).toEqual({ what, found: [] });
 }
 
 const OPENS = 'main button[type=button]:not([disabled])';
@@ -93,14 +95,17 @@ export const STATES = ['loading', 'error', 'empty', 'opened'] as const;
 type State = (typeof STATES)[number];
 const ANSWERS: Readonly<Record<State, Answers>> = { loading: 'loading', error: 'error', empty: 'empty', opened: 'refusing' };
 
+/** Waits for a check, and notes its failure instead of throwing, so that one run lists every finding. */
+export type Collect = (check: Promise<void>) => Promise<unknown>;
+
 /** While screens wait for the API, when it gives no answer, where nothing has happened yet, and with everything open that opens. */
-export async function screensIn(page: Page, state: State, addresses: readonly string[], look: Look): Promise<void> {
+export async function screensIn(page: Page, state: State, addresses: readonly string[], look: Look, collect: Collect): Promise<void> {
   await answerWith(page, ANSWERS[state]);
   await page.reload(); // what was fetched before is gone
   for (const address of addresses) {
     await show(page, address, state === 'loading' ? IS_THERE : undefined);
     if (state === 'opened') await openEverything(page);
-    await findsNothing(page, address, `${state}, ${look}`);
+    await collect(findsNothing(page, address, `${state}, ${look}`));
   }
 }
 

@@ -8,6 +8,7 @@ import { examples, rarities } from '../examples.js';
 import type { Examples } from '../examples.js';
 import { inLongList } from '../hands.js';
 import { dialogs, findsNothing, fitsOnPhone, focusIsSeen, LOOKS, magnify, screensIn, STATES } from '../looking.js';
+import type { Collect } from '../looking.js';
 import { letTimePass } from '../past.js';
 import { addressOf, ALIKE, SCREENS } from '../screens.js';
 import type { Scene } from './support.js';
@@ -104,6 +105,8 @@ export function accessibilityChecks(scene: () => Scene): void {
         const known = await (shown ??= makeExamples());
         const page = await consoles.at(user);
         const addresses = Object.values(screens).map((path) => addressOf(path, known));
+        const findings: string[] = [];
+        const collect: Collect = (check) => check.catch((error: unknown) => findings.push(String(error)));
         for (const look of ['light', 'magnified'] as const) {
           if (look === 'magnified') {
             await magnify(page);
@@ -112,14 +115,15 @@ export function accessibilityChecks(scene: () => Scene): void {
           await page.reload();
           for (const address of addresses) {
             await show(page, address);
-            await findsNothing(page, address, look);
-            await (look === 'light' ? fitsOnPhone : focusIsSeen)(page, address);
+            await collect(findsNothing(page, address, look));
+            await collect((look === 'light' ? fitsOnPhone : focusIsSeen)(page, address));
           }
           await dialogs(page, look);
-          for (const state of STATES) await screensIn(page, state, addresses, look);
+          for (const state of STATES) await screensIn(page, state, addresses, look, collect);
         }
         visited.add(user);
         await page.context().close();
+        if (findings.length > 0) throw new Error(findings.join('\n'));
       },
       1_800_000,
     );
