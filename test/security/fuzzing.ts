@@ -142,7 +142,7 @@ export function fuzzing(started: () => Mesh): void {
     });
     expect(nameless).toEqual([]);
     // Of few requests some are about nothing by chance.
-    if (REQUESTS > 100 * OPERATIONS.length) expect(OPERATIONS.filter(({ name }) => !found.has(name)).map(({ name }) => name)).toEqual([]);
+    if (REQUESTS > 50 * OPERATIONS.length) expect(OPERATIONS.filter(({ name }) => !found.has(name)).map(({ name }) => name)).toEqual([]);
   });
 
   test('a refused request changed nothing: no row of any table, no audit entry of a change and no remembered answer', async () => {
