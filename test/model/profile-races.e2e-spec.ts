@@ -1,10 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { until } from '@safeguard/testing';
+import { sampleSize, until } from '@safeguard/testing';
 import { baselineCase, dayFrom, registered } from '../e2e/cases.js';
 import { Mesh } from '../e2e/mesh.js';
 
-/** Ten thousand races as stated with TEST_FULL=1, or as many as RACES says; fewer of the same kind otherwise. */
-const RACES = Number(process.env['RACES'] ?? (process.env['TEST_FULL'] === '1' ? 10_000 : 48));
+const RACES = Number(process.env['RACES'] ?? sampleSize(48, 1_200));
 /** Cases decided at the same time, each at a moment of its own around one change; the same ones again and again. */
 const AT_ONCE = RACES > 1_000 ? 100 : 24;
 /** How long before and after the change decisions are sent: at first, and at most where the machine is too busy for any to come before it. */

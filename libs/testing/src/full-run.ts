@@ -5,3 +5,10 @@ export const FULL_RUN = process.env['TEST_FULL'] === '1';
 export function inFullRun(name: string, body: jest.ProvidesCallback, timeoutMs = 300_000): void {
   if (FULL_RUN) test(name, body, timeoutMs);
 }
+
+/** How many random cases an expensive test draws. `TEST_SCALE=10` makes the full run draw ten times as many. */
+export const sampleSize = (everyday: number, full: number): number =>
+  FULL_RUN ? Math.ceil(full * Number(process.env['TEST_SCALE'] ?? 1)) : everyday;
+
+/** The first seed for a test that generates its own cases. Each full run starts elsewhere. */
+export const FIRST_SEED = FULL_RUN ? Number(process.env['TEST_SEED'] ?? 1) : 1;

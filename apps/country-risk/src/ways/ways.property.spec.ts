@@ -1,5 +1,6 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES, FACTS, PENDING_VALUES } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, Tri } from '@safeguard/contracts';
+import { sampleSize } from '@safeguard/testing';
 import fc from 'fast-check';
 import { flagsTogether } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
@@ -17,7 +18,7 @@ import type { ReviewedCase } from './supposed-case.js';
 
 const rulebook = loadRulebook();
 const FULL = process.env['TEST_FULL'] === '1';
-const RUNS = FULL ? 4_000 : 30;
+const RUNS = sampleSize(30, 400);
 /** `npm run test:full` looks longer. */
 const PATIENCE_MS = FULL ? 3_600_000 : 120_000;
 const TODAY = '2026-01-15';

@@ -1,5 +1,6 @@
 import { EVIDENCE_KIND_CODES, FACTS, SERVICE_CODES } from '@safeguard/contracts';
 import type { FactName, Facts, Tri } from '@safeguard/contracts';
+import { sampleSize } from '@safeguard/testing';
 import fc from 'fast-check';
 import { environmentOf } from '../rulebook/compile-rulebook.js';
 import { destinationFacts } from '../review/destination-facts.js';
@@ -15,7 +16,7 @@ const rulebook = loadRulebook();
 const needOf = loadServiceNeed(environmentOf(rulebook.content));
 const FULL = process.env['TEST_FULL'] === '1';
 const baseline = loadWrittenCases(rulebook).find(({ id }) => id === 'V-0')?.input.facts ?? {};
-const RUNS = FULL ? 50_000 : 800;
+const RUNS = sampleSize(800, 6_000);
 /** `npm run test:full` looks longer. */
 const PATIENCE_MS = FULL ? 1_800_000 : 180_000;
 

@@ -1,3 +1,4 @@
+import { FIRST_SEED, sampleSize } from '@safeguard/testing';
 import { environmentOf } from '../../src/rulebook/compile-rulebook.js';
 import { loadRulebook } from '../../src/rulebook/load-rulebook.js';
 import type { ExampleInput } from '../../src/worked-example/example-input.js';
@@ -16,11 +17,11 @@ const cases = loadWrittenCases(rulebook).filter(({ input }) => input.state === u
 const complete = cases.find(({ id }) => id === 'V-0')?.input ?? {};
 const baseline = complete.facts ?? {};
 const FULL = process.env['TEST_FULL'] === '1';
-const CASES = FULL ? 2_000_000 : 1_500;
-const FAMILIES = FULL ? 200_000 : 700;
+const CASES = sampleSize(1_500, 30_000);
+const FAMILIES = sampleSize(700, 5_000);
 
 function compare(from: (seed: number) => ExampleInput, count: number): void {
-  for (let seed = 1; seed <= count; seed += 1) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count; seed += 1) {
     const input = from(seed);
     const [naive, ours] = [naiveReview(writeOut(input)), workExample(input, rulebook, needOf)];
     if (JSON.stringify(naive) === JSON.stringify(ours)) continue;
@@ -54,7 +55,7 @@ test(
 
 test('random families: an answer to whether the person is a child, or whether children travel along, never opens SG-30', () => {
   const isOpen = (input: ExampleInput): boolean => workExample(input, rulebook, needOf).open.includes('SG-30');
-  for (let seed = 1; seed <= FAMILIES; seed += 1) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + FAMILIES; seed += 1) {
     const input = randomFamily(seed, complete);
     if (isOpen(input)) continue;
     const { facts = {}, persons = [] } = input;

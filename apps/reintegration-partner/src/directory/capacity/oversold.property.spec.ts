@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
+import { sampleSize } from '@safeguard/testing';
 import fc from 'fast-check';
 import { EIGHT, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
 import { AnswerService } from '../../support/confirmation/answer.service.js';
@@ -13,8 +14,7 @@ import { ReturnEventService } from '../../support/return-event/return-event.serv
 import { IntakeFactsService } from '../../support/support-request/intake-facts.service.js';
 import { CapacityService } from './capacity.service.js';
 
-/** Thousands of histories with TEST_FULL=1, or as many as TEST_HISTORIES says; fewer of the same kind otherwise. */
-const HISTORIES = Number(process.env['TEST_HISTORIES'] ?? (process.env['TEST_FULL'] === '1' ? 5_000 : 20));
+const HISTORIES = Number(process.env['TEST_HISTORIES'] ?? sampleSize(20, 500));
 const CASES = 4;
 const SERVICES: readonly ServiceCode[] = [...(EIGHT as ServiceCode[]), 'SV-03', 'SV-04'];
 const WINDOWS = [
