@@ -93,7 +93,7 @@ export function participantJourneys(scene: () => Scene): void {
     const report = await consoles.at('olga.officer', `/returns/${other}/report`);
     await report
       .getByRole('listitem')
-      .filter({ hasText: /^Legal aid at the destination: declined by the person$/ })
+      .filter({ hasText: /^Legal aid: declined by the person$/ })
       .waitFor();
     await openTab(page, 'overview');
     // What others do to the case she has open is told to her, and to nobody who was not let into it.
@@ -130,9 +130,8 @@ export function participantJourneys(scene: () => Scene): void {
     await inState(mesh, client, 'blocked');
     const page = await consoles.at('ida.identifier', '/returns');
     const link = page.getByRole('link', { name: new RegExp(caseNumberOf(client)) });
-    await link.waitFor();
     await page.getByText('These cases are invented, so you can try anything.').waitFor();
-    await link.click();
+    await inLongList(link, 'click');
     await nextStep(page).click();
     const found = page.getByRole('region', { name: 'Your findings' });
     await writesDocument(found, 'Victim identification decision', dayFrom(mesh, 0));

@@ -14,10 +14,17 @@ const alertOf = (number: number, fields: object = {}) => ({
   ...{ escalatedTo: null, ...fields },
 });
 
-/** Opens a page whose alerts are `items`. */
+/** Opens a page whose alerts are `items`. An alert counts as new only after the pop-up has loaded both of its lists. */
 async function withAlerts(page: Page, items: readonly object[]): Promise<void> {
-  await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
-  await Promise.all([page.waitForResponse(/\/api\/alerts\?.*limit/), page.reload()]);
+  const answered = new Set<string | null>();
+  await page.route('**/api/alerts?*', (route) => {
+    answered.add(new URL(route.request().url()).searchParams.get('minSeverity'));
+    return route.fulfill({ json: { items } });
+  });
+  page.once('framenavigated', () => answered.clear());
+  await page.reload();
+  await page.locator('.corner[role=status]').waitFor({ state: 'attached' });
+  await until(() => answered.has('high') && answered.has('info'));
 }
 
 export function noticeJourneys(scene: () => Scene): void {
