@@ -15,6 +15,7 @@ test('every file that states a version states that of the package', () => {
     image: /image\.version="(.*?)"/.exec(read('deploy/docker/Dockerfile'))?.[1],
     openApi: json('docs/openapi.json').info.version,
     asyncApi: json('docs/asyncapi.json').info.version,
+    installationPage: /return-safeguard-(\S+)\.tgz/.exec(read('docs/operations/install.md'))?.[1],
     changelog: /^## (\S+)/m.exec(read('CHANGELOG.md'))?.[1],
   };
   const { version } = json('package.json');

@@ -52,8 +52,8 @@ test(
   async () => {
     await new Shell(process.cwd()).run(`${documented('npm pack')} --pack-destination ${root}`);
     const shell = emptyFolder('from-tarball');
-    await shell.run(documented('npm install ../return-safeguard-*.tgz'));
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
+    await shell.run(documented(`npm install ../return-safeguard-${version}.tgz`));
     expect(await shell.run('npx return-safeguard --version')).toBe(`${version}\n`);
     expect(await shell.try('npx return-safeguard reviews replay --all')).toEqual({
       status: 1,
