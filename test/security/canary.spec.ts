@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -79,9 +79,17 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
     }
   }
 
+  // People with similar names and birth dates would be held as one person, and their support requests paused.
+  const familyName = (n: number): string =>
+    String.fromCharCode(
+      ...createHash('sha256')
+        .update(String(n))
+        .digest()
+        .subarray(0, 10)
+        .map((byte) => 97 + (byte % 26)),
+    ) + WORD;
   const person = (n: number): object => ({
-    names: [{ given: WORD, family: `${WORD}${String.fromCharCode(97 + (n % 26))}${String(n)}` }],
-    // With one birth date, these similar names would be held as one person, and their support requests paused.
+    names: [{ given: WORD, family: familyName(n) }],
     birthDate: n === 0 || n > CASES ? BORN : new Date(Date.parse(BORN) + n * 123 * 86_400_000).toISOString().slice(0, 10),
     birthPlace: WORD,
     numbers: [{ kind: 'passport', number: `${NUMBER}${String(n)}` }],
@@ -179,7 +187,7 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
       expect((await send('olga.officer', 'GET', `${path}/identity?purpose=support`)).status).toBe(200);
       const found = await send('olga.officer', 'POST', '/api/returns/search', { q: `${NUMBER}0`, purpose: 'support' });
       expect((found.body as { items: object[] }).items).toHaveLength(1);
-      await send('olga.officer', 'GET', `/api/returns?q=${WORD}%20${WORD}a0`);
+      await send('olga.officer', 'GET', `/api/returns?q=${WORD}%20${familyName(0)}`);
       const emergency = { reasons: `Somebody has told ${WORD} where she sleeps tonight.` };
       expect((await send('mona.monitor', 'POST', `${path}/emergency-access`, emergency)).status).toBe(201);
       expect((await send('mona.monitor', 'GET', `${path}/emergency-access`)).status).toBe(200);
