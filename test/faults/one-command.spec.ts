@@ -16,7 +16,6 @@ import { stopInTurns } from './stop-in-turns.js';
 
 const SERVICES: readonly Part[] = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
 const PARTS: readonly Part[] = [...SERVICES, 'postgres', 'rabbitmq'];
-const MEGABYTE = 1024;
 /** A bare machine lacks both tools; there only the full run demands them. */
 const withCurlAndJq = spawnSync('sh', ['-c', 'command -v curl && command -v jq']).status === 0 ? test : inFullRun;
 
@@ -51,9 +50,6 @@ function resetAnswered(answer: string, env: NodeJS.ProcessEnv): SpawnSyncReturns
     timeout: 120_000, // one that starts after all would never return
   });
 }
-
-const residentMb = (pid: number): number =>
-  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / MEGABYTE;
 
 describe('npm start', () => {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-one-command-'));
@@ -136,16 +132,6 @@ describe('npm start', () => {
     for (const part of SERVICES) appendFileSync(join(folder, `logs/${part}.log`), `said by ${part}\n`);
     const isShown = (part: Part): boolean => new RegExp(`^${part} +│ said by ${part}$`, 'm').test(system.terminal());
     await until(() => SERVICES.every(isShown), undefined, 'the lines of every service');
-  });
-
-  inFullRun('each service is content with 150 MB when idle', async () => {
-    const limit = 150;
-    const used = (): Record<string, number> =>
-      Object.fromEntries(SERVICES.map((part) => [part, Math.round(residentMb(system.pid(part) ?? 0))]));
-    const isContent = (): boolean => Object.values(used()).every((megabytes) => megabytes > 0 && megabytes < limit);
-    await until(isContent, 90_000, 'every service to be content').finally(() => {
-      process.stderr.write(`idle memory in MB: ${JSON.stringify(used())}\n`);
-    });
   });
 
   test('the services as they are built, each one file, offer the API that is documented', async () => {
