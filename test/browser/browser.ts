@@ -220,6 +220,12 @@ export const cutShort = (page: Page): Promise<string[]> =>
 /** What reaches out of the window, where the page is wider than it: nobody should have to scroll to the side (WCAG 1.4.10). */
 export const sticksOut = (page: Page): Promise<string[]> =>
   page.evaluate(`document.documentElement.scrollWidth <= innerWidth ? [] : [...document.querySelectorAll('body *')]
-    .filter((each) => each.getBoundingClientRect().left < 0 || each.getBoundingClientRect().right > innerWidth)
+    .filter((each) => !each.closest('.mantine-AppShell-navbar:not([data-open])'))
+    .filter((each) => {
+      const { left, right } = each.getBoundingClientRect();
+      const hasLongText = each.scrollWidth > each.clientWidth && getComputedStyle(each).overflowX === 'visible';
+      return left < 0 || right > innerWidth || hasLongText;
+    })
     .map((each) => each.outerHTML.slice(0, 200))
-    .slice(-5)`);
+    .slice(-5)
+    .concat('the page is ' + document.documentElement.scrollWidth + ' px wide')`);
