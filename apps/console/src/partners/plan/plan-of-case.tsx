@@ -12,11 +12,8 @@ export function Screen() {
   const { caseRef = '' } = useParams();
   const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } }, { retry: false });
   const [request] = found.data?.items ?? [];
-  if (found.isLoading) return <Loading />;
   if (request !== undefined) return <Redirect to={`/requests/${request.supportRequestId}#plan`} replace />;
   return (
-    <Page title={t('case', { reference: caseNumberOf(caseRef) })}>
-      <OwnPlan caseRef={caseRef} />
-    </Page>
+    <Page title={t('case', { reference: caseNumberOf(caseRef) })}>{found.isLoading ? <Loading /> : <OwnPlan caseRef={caseRef} />}</Page>
   );
 }
