@@ -18,7 +18,7 @@ const CODES = new Set(
    safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
    about applies met condition nonce referenceEnd dated until questions organisation line
    kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces
-   countryColumn yearColumn filterColumn account`.split(/\s+/),
+   countryColumn yearColumn filterColumn account localCurrency`.split(/\s+/),
 );
 
 function freeIn(schema: Schema, name = '', above: readonly Schema[] = []): string[] {
@@ -47,10 +47,13 @@ const FREE_TEXT: ReadonlySet<string> = new Set([
 /** Those of them that were in an answer to some page. */
 const spoiltNames = new Set<string>();
 
+/** Given back only to the API clients that send it. The console sends `filters`. */
+const NOT_IN_CONSOLE = 'filterValue';
+
 /** Free text that the API can give back, and never gave to a page: whether it runs there, nobody has seen. */
 export function neverSpoilt(): string[] {
   const saidBack = new Set([...OPERATIONS.flatMap(({ answers }) => answers.flatMap((answer) => freeIn(answer))), ...GIVEN_BACK]);
-  return [...FREE_TEXT].filter((name) => saidBack.has(name) && !spoiltNames.has(name));
+  return [...FREE_TEXT].filter((name) => saidBack.has(name) && name !== NOT_IN_CONSOLE && !spoiltNames.has(name));
 }
 
 const OURS = /^(?:\d{4}-\d\d-\d\d|[0-9a-f-]{36}$|[A-Z]{2}(?:-\w+)*$|\d+$)/;

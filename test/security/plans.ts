@@ -48,8 +48,8 @@ export async function fillPlan(send: Send, caseRef: string, words: string): Prom
   expect([await timesSeenBy(PARTNER), await timesSeenBy(SENIOR), await timesSeenBy('mona.monitor')]).toEqual([6, 3, 0]);
 }
 
-/** Writes are tried on a case that has not arrived: whoever may make them gets 409, whatever was tried before. */
-export async function planThings(mesh: Mesh, arrived: string): Promise<Things> {
+/** Records the consent to sharing on an arrived case, and fills its plan. */
+export async function addFilledPlan(mesh: Mesh, arrived: string): Promise<void> {
   const send: Send = (user, method, path, body) => {
     const as = user as Parameters<Mesh['get']>[0];
     if (typeof body === 'string') return mesh.upload(as, path, 'application/pdf', body) as never;
@@ -63,6 +63,11 @@ export async function planThings(mesh: Mesh, arrived: string): Promise<Things> {
     ...SIGNED,
   });
   await fillPlan(send, arrived, 'Long enough to be a text that somebody wrote down.');
+}
+
+/** Writes are tried on a case that has not arrived: whoever may make them gets 409, whatever was tried before. */
+export async function planThings(mesh: Mesh, arrived: string): Promise<Things> {
+  await addFilledPlan(mesh, arrived);
   const caseRef = await ready(mesh);
   const of = { authority: 'authority-north', support: 'ngo-harbour' };
   return [

@@ -1,6 +1,7 @@
 import { FULL_RUN, inFullRun } from '@safeguard/testing';
 import { dayFrom, ready } from '../../e2e/cases.js';
 import type { Mesh } from '../../e2e/mesh.js';
+import { addFilledPlan } from '../../security/plans.js';
 import { answerWith, neverSpoilt } from '../answers.js';
 import { cutShort, show, sticksOut } from '../browser.js';
 import { nextStep } from '../case-tabs.js';
@@ -69,7 +70,9 @@ export function accessibilityChecks(scene: () => Scene): void {
     const { mesh } = consoles;
     const caseRef = await caseWithHistory(mesh);
     await letTimePass(mesh);
-    return { ...(await examples(mesh, caseRef)), ...(await rarities(mesh)) };
+    const common = await examples(mesh, caseRef);
+    await addFilledPlan(mesh, common['decided']!);
+    return { ...common, ...(await rarities(mesh)) };
   };
   /** Users whose screens have already been shown with hostile text. */
   const visited = new Set<string>();
