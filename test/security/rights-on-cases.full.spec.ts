@@ -89,6 +89,9 @@ function expected({ call, role, stands, state }: Try): string {
   const isWithoutSupport = stands === 'supporting' && state === 'awaiting-support';
   const holds = relations.some((relation) => (relation === 'mandate' ? stands !== 'own' : relation === stands && !isWithoutSupport));
   if (!holds || (state === 'draft' && stands !== 'own')) return '404 not-found';
+  // A draft can have neither a reintegration plan nor a journey.
+  if (state === 'draft' && /\/plan(\/|$)/.test(call.path)) return '404 not-found';
+  if (state === 'draft' && call.path.endsWith('/gate-sheets')) return '409 not-submitted';
   // Drafts are registered, and an erasure says itself what it needs.
   const reads = call.method === 'get' || ['return.register', 'erasure.request'].includes(call.act);
   if (reads) return 'through';
@@ -106,7 +109,7 @@ async function answer(each: Try): Promise<string> {
   const given = { actId: file.actId, by: path.endsWith('/withdrawal') ? 'person' : 'police', with: relative.caseRef };
   const [type, content] = TAKES_A_FILE.test(`${method} ${path}`)
     ? ['application/pdf', '%PDF']
-    : ['application/json', body && JSON.stringify(sampleOf(body, given))];
+    : ['application/json', body && JSON.stringify(BODIES[each.call.name] ?? sampleOf(body, given))];
   const ask = () =>
     pool.request({
       method: method.toUpperCase(),
@@ -141,7 +144,11 @@ const QUERIES: readonly (readonly [of: RegExp, query: string])[] = [
   [/^post .*\/copy$/, '?redacted=true'],
   [/^get .*\/access\/elsewhere$/, '?userId=somebody'],
 ];
-const TAKES_A_FILE = /^post .*\/(files|copy)$/;
+const TAKES_A_FILE = /^post .*\/(files|copy|receipt)$/;
+/** It needs either `reasons` or `answers`, so its schema requires neither. */
+const BODIES: Readonly<Record<string, object>> = {
+  'POST /api/returns/{caseRef}/stop/end': { reasons: 'The threat was assessed, and no longer exists.' },
+};
 
 const REFUSALS = /^(403 forbidden|404 not-found|409 not-submitted|5\d\d)/;
 /** Whatever the log knows of ends in the rehearsal, also a look: what was simply answered left nothing there. */

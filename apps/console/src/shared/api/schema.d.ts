@@ -17632,7 +17632,7 @@ export interface paths {
                         "application/json": components["schemas"]["GateSheetsView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -16,7 +16,7 @@ export class GateSheetsController {
   @Allows('return.gate-check')
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: GateSheetsView })
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'not-submitted')
   list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<GateSheetsView> {
     return this.sheets.of(caller, caseRef);
   }
