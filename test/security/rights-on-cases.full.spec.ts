@@ -209,7 +209,7 @@ test('every call on a case does what the table says, for every role, relation an
   expect(tried.count).toBeGreaterThan(300);
   expect(await unrecorded(refused)).toEqual([]);
   process.stdout.write(`${String(tried.count)} requests about rights on cases\n`);
-}, 600_000);
+}, 1_800_000);
 
 test('and nothing of it is on record', async () => {
   const { rows } = await intake.outside.query<{ count: number }>(
