@@ -131,6 +131,18 @@
       open: { SG-32: unanswered },
       services: [SV-12, SV-13, SV-14],
     }
+- id: child-care-without-legal-advice
+  title: Care is confirmed in writing, but the records of legal advice and remedies are missing
+  why: The care arrangements do not depend on them. Other safeguards ask for them.
+  like: child-all-done
+  without: [EV-11, EV-27]
+  expect:
+    individual: high
+    overall: high
+    factors: [RF-07]
+    also: [SG-25, SG-30, SG-31, SG-32, SG-44]
+    open: { SG-22: unanswered, SG-40: unanswered }
+    services: [SV-12, SV-13, SV-14]
 - id: child-household-unseen
   title: Nobody has seen the household that the child would go to
   like: child-all-done

@@ -56,6 +56,19 @@
   like: italy-child-enforced
   state: DE
   expect: { individual: high, overall: high, factors: [RF-07], also: [SG-30, SG-31, SG-32, SG-44], services: [SV-12, SV-13, SV-14] }
+- id: germany-child-under-pressure
+  title: Germany, a child who agreed to go under pressure
+  why: The return counts as forced, so reception must have been verified before the return decision.
+  like: italy-child-enforced
+  state: DE
+  facts: { returnBasis: assisted-voluntary, coercionSigns: yes, receptionVerifiedFirst: no }
+  expect:
+    individual: high
+    overall: high
+    factors: [RF-07]
+    also: [SG-30, SG-31, SG-44]
+    open: { SG-24: adverse, SG-32: adverse }
+    services: [SV-12, SV-13, SV-14]
 - id: germany-child-assessment-pending
   title: Germany, the same child, whose family nobody has looked at to the end, and no guardian over there
   like: italy-child-enforced
