@@ -95,4 +95,7 @@ export const INVENTED_CASES: readonly InventedCase[] = ROWS.map(([name, gender, 
 }));
 
 /** Part of a name that differs each time, so that a story can be told again without matching an earlier person. */
-export const inventedWord = (): string => Array.from({ length: 6 }, () => `${'bdklmnrs'.charAt(randomInt(8))}a`).join('');
+export const inventedWord = (): string =>
+  Array.from({ length: 6 }, () => `${'bdklmnrs'.charAt(randomInt(8))}a`)
+    .join('')
+    .replace(/^./, (initial) => initial.toUpperCase());
