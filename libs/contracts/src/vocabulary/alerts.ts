@@ -498,7 +498,7 @@ export const ALERTS = {
     escalatesTo: 'senior-officer',
   },
   'AL-68': {
-    trigger: 'somebody outside the authority stopped a return that is not approved',
+    trigger: 'somebody outside the authority stopped an unapproved return, or an escort an approved one',
     severity: 'high',
     audience: ['officer', 'senior-officer'],
     acknowledgeWithin: { workingDays: 1 },

@@ -34,10 +34,13 @@ const caseOf = (caseRef: string, { cause }: StopRequest): OfCase => ({
 const missing = (standing: CaseSnapshot, stopId: string, at: Date): object =>
   raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
 
-/** AL-68. A stop of an approved return raises AL-07 instead, and one in transit AL-36. */
+/**
+ * AL-68. A stop of an approved return raises AL-07 instead, and one in transit AL-36. An escort's stop raises AL-68 as well as AL-07,
+ * because the person is waiting at the gate and AL-07 reaches no senior officer for hours.
+ */
 function stoppedFromOutside(standing: CaseSnapshot, role: string, stopId: string, at: Date): object[] {
   const { state } = standing.stored;
-  if (OF_THE_AUTHORITY.includes(role) || state === 'approved' || !isBeforeDeparture(state)) return [];
+  if (OF_THE_AUTHORITY.includes(role) || (state === 'approved' && role !== 'escort') || !isBeforeDeparture(state)) return [];
   return [raised('AL-68', standing, { at, subject: stopId, reasons: ['G-08'] })];
 }
 

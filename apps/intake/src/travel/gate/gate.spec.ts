@@ -160,6 +160,7 @@ test('the escort stops the return once, with reasons, and a senior officer can e
   expect([await intake.stateOf(file), (await alertsOf(file, 'AL-07')).length]).toEqual(['suspended', 1]);
   expect(await timelineOf(file, 'stop')).toMatchObject([{ whose: 'escort', reasons: form.reasons }]);
   expect(await alertsOf(file, 'AL-87')).toMatchObject([{ audience: WATCHERS }]);
+  expect(await alertsOf(file, 'AL-68')).toMatchObject([{ audience: [{ role: 'officer' }, { role: 'senior-officer' }] }]);
   expect((await intake.act('selim.senior', file, 'stop/end', REASONS)).status).toBe(200);
   expect(await alertsOf(file, 'AL-88')).toMatchObject([{ audience: WATCHERS }]);
 });
