@@ -103,7 +103,9 @@ export class DeadLetterAlerts {
       if (isReplayed || this.messaging.outlastsErasure(type, fieldsOf(body))) gone.delete(deadLetterId);
     await this.end(tx, [...gone]);
     const replayedInVain = await deleteLetters(tx, [...gone]);
+    // Their replay failed and has just been deleted, so nothing is pending for them.
     await this.end(tx, replayedInVain);
+    await deleteLetters(tx, replayedInVain);
     return gone;
   }
 

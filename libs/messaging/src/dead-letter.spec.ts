@@ -97,6 +97,15 @@ async function alerts(): Promise<{ raised: () => AttentionRaised[]; cleared: () 
 const settle = (deadLetterId: string, as: 'replay' | 'discard') =>
   http().post(`${PATH}/${deadLetterId}/${as}`).set(operator).send({ why: 'looked into and dealt with' }).expect(204);
 
+async function whileNoAlertCanBeRaised(work: () => Promise<void>): Promise<void> {
+  await db.query('ALTER TABLE dead_letter ADD CONSTRAINT untold CHECK (alert_key IS NULL OR settled_at IS NOT NULL) NOT VALID');
+  try {
+    await work();
+  } finally {
+    await db.query('ALTER TABLE dead_letter DROP CONSTRAINT untold');
+  }
+}
+
 test('AL-33: operators and the authority are told once for each case, in codes, until all of it is dealt with', async () => {
   const { raised, cleared } = await alerts();
   const [message, other] = [submitted(), submitted()];
@@ -156,18 +165,14 @@ test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again 
   const { raised, cleared } = await alerts();
   const first = await oneDeadLetter();
   const { dedupeKey } = await until(() => raised()[0]);
-  // No open letter can be told of for a while.
-  await db.query('ALTER TABLE dead_letter ADD CONSTRAINT untold CHECK (alert_key IS NULL OR settled_at IS NOT NULL) NOT VALID');
-  try {
+  await whileNoAlertCanBeRaised(async () => {
     await settle(first, 'replay');
     const [again] = await open(1);
     let handled = 0;
     script.events = () => (handled += 1);
     await settle(again?.deadLetterId ?? '', as);
     await until(() => as === 'discard' || handled === 1);
-  } finally {
-    await db.query('ALTER TABLE dead_letter DROP CONSTRAINT untold');
-  }
+  });
   await until(() => cleared().length > 0);
   expect(cleared()).toEqual([dedupeKey]);
 });
@@ -469,6 +474,20 @@ test('renewals that are nested without end lie by case like others: shown, repla
   await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).forget(tx, [erased]));
   const { rows } = await db.query(`SELECT DISTINCT headers ->> 'cloudEvents:subject' AS subject FROM dead_letter`);
   expect(rows).toEqual([{ subject: other }]);
+});
+
+test('an erasure removes a replayed message that failed again, and its earlier record, before the new failure has an alert', async () => {
+  const { raised, cleared } = await alerts();
+  const message = submitted();
+  const first = await oneDeadLetter(message);
+  const { dedupeKey } = await until(() => raised()[0]);
+  await whileNoAlertCanBeRaised(async () => {
+    await settle(first, 'replay');
+    await open(1);
+    await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).forget(tx, [message.caseRef]));
+  });
+  expect((await db.query('SELECT settled_as FROM dead_letter')).rows).toEqual([]);
+  await until(() => cleared().includes(dedupeKey));
 });
 
 test('a dead letter waits in its queue while the database is away, and is stored once', async () => {
