@@ -17,6 +17,8 @@ const ROOM_NEEDED = 4e9;
  * The full run, fault tests and benchmarks leave it the choice, as an installation does.
  */
 const PLANS = process.env.TEST_FULL === '1' ? {} : { plan_cache_mode: 'force_generic_plan', autovacuum: 'off', jit: 'off' };
+/** While the tests keep every core busy, one Erlang scheduler uses a fifth less processor time. The full run keeps the default. */
+const ERLANG_FLAGS = process.env.TEST_FULL === '1' ? [] : ['+S 1:1', '+SDcpu 1:1', '+SDio 2'];
 
 /** Hundreds of databases and thousands of queues come and go in a run: in memory where there is plenty of it. */
 function throwAwayPlace() {
@@ -44,7 +46,9 @@ export default async function setUp() {
           settings: PLANS,
           onProgress: console.log,
         }),
-    process.env.TEST_AMQP_URL ? undefined : startBroker({ dataDir: join(folder, 'rabbitmq'), onProgress: console.log }),
+    process.env.TEST_AMQP_URL
+      ? undefined
+      : startBroker({ dataDir: join(folder, 'rabbitmq'), erlangFlags: ERLANG_FLAGS, onProgress: console.log }),
   ]);
   started.database = database.value;
   started.broker = broker.value;

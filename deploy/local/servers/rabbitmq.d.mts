@@ -30,6 +30,7 @@ export function startBroker(options: {
   /** For a cluster: this node's name, and the control of the first node. */
   node?: string;
   joins?: BrokerControl;
+  erlangFlags?: readonly string[];
 }): Promise<Broker>;
 export function endLeftoverBroker(dataDir: string): Promise<void>;
 export function testControl(env?: NodeJS.ProcessEnv): BrokerControl;

@@ -122,7 +122,7 @@ function hidePlugins({ application }, dataDir) {
 /** Among the arguments of the broker of this folder. */
 const markOf = (dataDir) => `-safeguard ${dataDir.replaceAll(/[^\w./-]/g, '_')}`;
 
-function environment(programs, dataDir, ports, node) {
+function environment(programs, dataDir, ports, node, erlangFlags) {
   const file = (name) => join(dataDir, name);
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(RABBITMQ_|ERL_|NOTIFY_SOCKET)/.test(name)));
   return {
@@ -148,7 +148,7 @@ function environment(programs, dataDir, ports, node) {
     RABBITMQ_ENABLED_PLUGINS_FILE: file('enabled_plugins'),
     RABBITMQ_FEATURE_FLAGS_FILE: file('feature_flags'),
     RABBITMQ_PID_FILE: file('pid'),
-    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-kernel inet_dist_use_interface {127,0,0,1} ${markOf(dataDir)}`,
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: [...erlangFlags, '-kernel inet_dist_use_interface {127,0,0,1}', markOf(dataDir)].join(' '),
     RUNNING_UNDER_SYSTEMD: 'true', // the start script then becomes the Erlang VM: the child's pid is the broker's
   };
 }
@@ -202,6 +202,7 @@ export async function startBroker({
   onProgress,
   node = NODE,
   joins,
+  erlangFlags = [],
 }) {
   const programs = await brokerPrograms({ onProgress });
   await endLeftoverBroker(dataDir);
@@ -212,7 +213,7 @@ export async function startBroker({
     dist: await claimPort(),
     epmd: joins?.epmdPort ?? (await claimPort(epmdPort)),
   };
-  const env = environment(programs, dataDir, ports, node);
+  const env = environment(programs, dataDir, ports, node, erlangFlags);
   const output = openSync(join(dataDir, 'log', 'start.log'), 'a');
   const options = { env, cwd: dataDir, stdio: ['ignore', output, output], detached: true }; // detached: Ctrl-C is ours to hand on
   const epmd = spawnServer('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1'], options);
