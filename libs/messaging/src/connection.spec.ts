@@ -417,3 +417,12 @@ test('questions are answered by a service that also reconnected', async () => {
   );
   expect(answer.stands).toBe(true);
 });
+
+test('a probe is closed although the broker drops the connection instead of answering', async () => {
+  const line = await proxyTo(vhost.url);
+  const dropped = await Probe.open(line.url);
+  line.freeze();
+  const closing = dropped.close().then(() => true);
+  await line.close();
+  expect(await within(BEFORE_HEARTBEATS_FAIL_MS, closing)).toBe(true);
+});

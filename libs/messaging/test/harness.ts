@@ -25,6 +25,7 @@ import type { Override } from '@safeguard/platform';
 import { testSchema, until } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type { Channel, ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
+import { ended } from '../src/connection.js';
 import { envelopeHeaders } from '../src/envelope.js';
 import { MESSAGING_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
@@ -254,6 +255,6 @@ export class Probe {
   }
 
   async close(): Promise<void> {
-    await this.connection.close().catch(() => undefined);
+    await ended(this.connection);
   }
 }

@@ -17,7 +17,7 @@ beforeAll(async () => {
   for (const service of ['country-risk', 'reintegration-partner', 'notification'])
     await probe.channel.consume(`${service}.events`, () => undefined, { noAck: true });
 });
-afterAll(() => probe.close().catch(() => undefined));
+afterAll(() => probe.close());
 
 let source: string;
 beforeEach(() => {
