@@ -1,8 +1,8 @@
 import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
-import { requestResend } from '@safeguard/messaging';
+import { RabbitMqServer, requestResend } from '@safeguard/messaging';
 import { until } from '@safeguard/testing';
 import { createVhost, deleteVhost } from '../../deploy/local/servers/rabbitmq.mjs';
-import { Probe } from '../../libs/messaging/test/harness.js';
+import { Probe, readyToSend } from '../../libs/messaging/test/harness.js';
 import { inState, ready, takenAway } from './cases.js';
 import { Mesh } from './mesh.js';
 
@@ -21,11 +21,13 @@ async function waitingIn(queue: string): Promise<number> {
   return depth;
 }
 
-/** Nothing is in an outbox or a queue, twice in a row. */
-async function settled(): Promise<void> {
-  const isQuiet = async (service: (typeof SERVICES_OF_THE_MESH)[number]) =>
-    (await count(service, 'outbox')) + (await waitingIn(`${service}.events`)) === 0;
-  for (let round = 0; round < 2; round += 1) await until(async () => (await Promise.all(SERVICES_OF_THE_MESH.map(isQuiet))).every(Boolean));
+/** Every service is connected again and has resent what the broker lost, and all of it is handled. */
+async function recovered(): Promise<void> {
+  for (const service of SERVICES_OF_THE_MESH) {
+    await readyToSend(mesh.within(service));
+    await until(() => mesh.within(service).get(RabbitMqServer).consuming);
+  }
+  await mesh.settled();
 }
 
 test('a danger report that is queued when the broker is wiped still ends in its alert, and nothing happens twice', async () => {
@@ -36,7 +38,6 @@ test('a danger report that is queued when the broker is wiped still ends in its 
   const report = (what: string, body: object) => mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/${what}`, body);
   expect((await report('arrival', { condition: 'safe', at: mesh.clock.now().toISOString() })).status).toBe(201);
   await inState(mesh, caseRef, 'arrived');
-  await settled();
 
   await Promise.all([mesh.stopService('intake'), mesh.stopService('notification')]);
   expect((await report('concern', { safety: 'threatened', retrafficking: 'none' })).status).toBe(201);
@@ -56,7 +57,7 @@ test('a danger report that is queued when the broker is wiped still ends in its 
   await until(async () => (await dangerAlerts()).length > 0);
   const timeline = async () => (await mesh.get('mona.monitor', `/api/returns/${caseRef}/timeline?limit=100`)).body.entries;
   await until(async () => (await timeline()).some(({ kind }: { kind: string }) => kind === 'arrival-concern'));
-  await settled();
+  await recovered();
 
   const effects = async () => ({
     timeline: (await timeline()).length,
@@ -68,7 +69,7 @@ test('a danger report that is queued when the broker is wiped still ends in its 
   const before = await effects();
   expect(before.deliveries).toBeGreaterThan(0);
   expect(await requestResend(mesh.broker, 30_000)).toEqual([]);
-  await settled();
+  await recovered();
   expect(await effects()).toEqual(before);
   expect(await dangerAlerts()).toHaveLength(1);
   for (const service of SERVICES_OF_THE_MESH) expect(await count(service, 'dead_letter')).toBe(0);

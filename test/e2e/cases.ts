@@ -55,9 +55,11 @@ export async function caseOf(mesh: Mesh, caseRef: string): Promise<Answer> {
   return mesh.get('olga.officer', `/api/returns/${caseRef}`);
 }
 
+/** The case in this state, once the risk review, the support request and the alerts have all caught up with it. */
 export async function inState(mesh: Mesh, caseRef: string, state: string): Promise<Answer['body']> {
   return until(
     async () => {
+      await mesh.settled();
       const { body } = await caseOf(mesh, caseRef);
       return body.state === state ? body : undefined;
     },
@@ -78,12 +80,13 @@ export async function changedByTwo(
   if (status !== 200) throw new Error(`not changed: ${JSON.stringify(body)}`);
 }
 
-/** The request for support as the partner's coordinator finds it. */
+/** The support request for the current revision, as the partner's coordinator finds it. */
 export async function requestFor(
   mesh: Mesh,
   caseRef: string,
   coordinator: DemoUserName = 'carla.coordinator',
 ): Promise<{ id: string; body: Answer['body'] }> {
+  await mesh.settled();
   const [row] = await until(async () => {
     const rows = await mesh.rows<{ id: string }>(
       'reintegration-partner',

@@ -23,13 +23,7 @@ test('registered, reviewed, supported and only then approved', async () => {
   // Neither review nor support is there yet: whoever is quickest is refused.
   expect((await decide(caseRef)).status).toBe(409);
 
-  // Review and support request answer in either order: wait until both have.
-  await inState(mesh, caseRef, 'awaiting-support');
-  await requestFor(mesh, caseRef);
-  const waiting = await until(async () => {
-    const { body } = await caseOf(mesh, caseRef);
-    return body.turn.whose === 'partner-coordinator' ? body : undefined;
-  });
+  const waiting = await inState(mesh, caseRef, 'awaiting-support');
   expect(waiting.openSafeguards).toEqual([expect.objectContaining({ code: 'SG-34', effect: 'absolute-bar', standing: 'unanswered' })]);
   expect(waiting.turn).toMatchObject({ whose: 'partner-coordinator' });
   const refused = await decide(caseRef);

@@ -29,6 +29,7 @@ import { SCHEMA as PARTNER } from '../../apps/reintegration-partner/src/database
 import { ReintegrationPartnerConfig } from '../../apps/reintegration-partner/src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../../apps/reintegration-partner/src/reintegration-partner.service-options.js';
 import { claimPort } from '../../deploy/local/runtime/ports.mjs';
+import { settle } from '../../libs/messaging/test/drain.js';
 
 /** Real time moved by a whole number of milliseconds: a year passes in a test while everything still ticks. */
 class MovedClock extends Clock {
@@ -92,6 +93,11 @@ export class Mesh {
     const app = this.apps.get(service);
     if (app === undefined) throw new Error(`${service} does not run`);
     return app;
+  }
+
+  /** Waits until the running services have handled every message. Work that a timer starts may still follow. */
+  async settled(): Promise<void> {
+    await settle([...this.apps].filter(([service]) => service !== 'gateway').map(([, app]) => app));
   }
 
   private async prepare(): Promise<void> {

@@ -331,6 +331,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   await act('olga.officer', 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' }, { body: { state: 'approved' } });
   // Whoever waits at the other end says itself that somebody will be there at the new hour.
   await act('olga.officer', 'departure', {}, { status: 409, body: { obstacles: [{ code: 'arrival-hour' }] } });
+  await mesh.settled();
   const { body: requests } = await mesh.get('carla.coordinator', '/api/support-requests');
   type Request = { readonly supportRequestId: string; readonly caseRef?: string; readonly arrivalHour: { readonly arrivesAt: string } };
   const { supportRequestId, arrivalHour } = (requests.items as Request[]).find((each) => each.caseRef === caseRef)!;

@@ -131,6 +131,7 @@ test('a case handed to another authority is judged by the law of its State befor
   expect(handed.body).toMatchObject({ state: 'under-review', revision: 2 });
   expect(openOf(await judgedFor('salma.senior'))).toContain('SG-IT-01');
   expect((await mesh.send('salma.senior', 'post', `${at}/decision`, APPROVE, 2)).body).toMatchObject({ type: '/problems/not-cleared' });
+  await mesh.settled();
   // What was judged and asked for the new authority is there for it to read, and nothing for the old one any more.
   for (const path of ['risk-reviews', 'support-requests']) {
     expect((await mesh.get('salma.senior', `/api/${path}?caseRef=${caseRef}`)).body.items).toMatchObject([{ revision: 2 }]);
