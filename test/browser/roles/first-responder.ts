@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { until } from '@safeguard/testing';
 import { baselineCase, caseOf, registered } from '../../e2e/cases.js';
 import { Caseworker } from '../caseworker.js';
@@ -26,8 +27,14 @@ export function firstResponderJourneys(scene: () => Scene): void {
     await findsNothing(page, 'referral form', 'phone');
     await worker.click(page.getByRole('button', { name: saying('referral-form:save-draft') }));
     await page.waitForURL(/\/refer$/);
+    // On a slow connection, the resumed form appears before the list of rights sheets.
+    const connection = new EventTarget();
+    const answered = once(connection, 'answer');
+    await page.route('**/api/referral-languages', (route) => answered.then(() => route.continue()));
     await page.reload();
     await worker.click(page.getByRole('link', { name: 'Ardit Quellomar' }));
+    expect(await page.getByRole('button', { name: saying('referral-form:send') }).isDisabled()).toBe(true);
+    connection.dispatchEvent(new Event('answer'));
     const number = await sendReferral(worker);
     expect(worker.actions).toBeLessThanOrEqual(25);
 

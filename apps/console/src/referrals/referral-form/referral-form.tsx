@@ -156,7 +156,8 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
           </details>
         )}
         <Group>
-          <Button type="submit" loading={sending === 'form'} disabled={sending === 'draft'}>
+          {/* The referral records the version and language of the rights sheet, so it waits for them. A failed request does not hold it. */}
+          <Button type="submit" loading={sending === 'form' || sheets.query.isLoading} disabled={sending === 'draft'}>
             {t(anonymous ? 'send.anonymous' : 'send')}
           </Button>
           {saveDraft !== undefined && (
