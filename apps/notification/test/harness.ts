@@ -98,7 +98,9 @@ export class NotificationHarness extends ServiceHarness {
     return this.app.get(Sender).idle();
   }
 
+  /** Messages from the previous test are handled first, so that they raise no alert in the next one. */
   async reset(): Promise<void> {
+    await this.settled();
     this.clock.set(NOW);
     this.mail.refusing = null;
     this.mail.toEveryAddress = null;

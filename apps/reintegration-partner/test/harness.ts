@@ -192,6 +192,7 @@ export class PartnerHarness extends ServiceHarness {
   }
 
   async emptyDirectory(): Promise<void> {
+    await this.settled();
     await emptyTables(this.db, ['partner', 'support_case', 'funding_terms', 'partner_import', 'destination_without_partner']);
     await this.db.query('UPDATE directory_version SET version = version + 1, whole_since = version + 1');
   }

@@ -318,7 +318,7 @@ test('a stop lets running handlers finish, acknowledges them, and takes nothing 
   expect(started).toBe(1);
   expect(await probe.depth('country-risk.events')).toBe(1);
   risk = await start();
-  await until(async () => (await probe.depth('country-risk.events')) === 0);
+  await until(() => risk.app.get(RabbitMqServer).isIdle());
 });
 
 test('a stop waits no longer than its grace; what was not finished was not acknowledged, and is delivered again', async () => {
@@ -329,7 +329,7 @@ test('a stop waits no longer than its grace; what was not finished was not ackno
   await risk.app.close();
   await until(async () => (await probe.depth('country-risk.events')) === 1);
   risk = await start();
-  await until(async () => (await probe.depth('country-risk.events')) === 0);
+  await until(() => risk.app.get(RabbitMqServer).isIdle());
 });
 
 test('a connection that comes back during a stop brings no new work', async () => {

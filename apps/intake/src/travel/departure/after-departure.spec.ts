@@ -488,7 +488,8 @@ describe('in transit', () => {
         .flatMap(({ type, data }) => (type === of ? [String(data['dedupeKey'])] : []))
         .filter((key) => key.startsWith('AL-27') && key.endsWith(file.caseRef))
         .sort();
-    await until(() => keys(AttentionCleared.type).length === 2);
+    await intake.drain();
+    expect(keys(AttentionCleared.type)).toHaveLength(2);
     expect(keys(AttentionCleared.type)).toEqual(keys(AttentionRaised.type));
   });
 
