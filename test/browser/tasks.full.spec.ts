@@ -65,7 +65,12 @@ test('the counselling task works by keyboard, and only a colleague’s change in
   await hands.write(saying('case:evidence.date'), dateTyped(dayFrom(mesh, 0)));
   await hands.write(saying('tasks:document.reference'), 'File 12');
   await mesh.send('omar.officer', 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }, 1);
-  await page.getByRole('button', { name: saying('case:changed.read') }).click();
+  // The button is disabled while the history loads, and the risk review of the change may reload it under the pointer.
+  const reviewed = page.getByRole('button', { name: saying('case:changed.read') });
+  await until(async () => {
+    await reviewed.click();
+    return (await reviewed.count()) === 0;
+  });
   const notices = await page.evaluateHandle(`(() => {
     const seen = [];
     new MutationObserver(() => seen.push(...[...document.querySelectorAll('main [role=alert]')].map((each) => each.innerText)))
